@@ -128,6 +128,8 @@ class Player:
             elif verb in CHANGES:
                 try:
                     self.change(verb, words)
+                except NotImplementedError as error:    # the cluster wasn't asked
+                    raise NotImplementedError(f'the lab can\'t play {action!r} with {self.cluster.product}') from error
                 except Exception as error:
                     traceback.print_exc()
                     refused[action] = f'{error!r}'[:300]
