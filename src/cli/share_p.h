@@ -32,9 +32,11 @@ struct model *copy_with_neutral_names(const struct model *m);
 /*
  * Adds a text in which the names of `from` are replaced by those of `to`, its copy. Only whole
  * words are replaced, longer names first. Case is ignored, and each run of white space counts as
- * one space. The names of the files in `source` are replaced, too, unless it is NULL.
+ * one space. Topics, host names, kinds of shared domains, the paths of the files in `source` and
+ * the other names of machines in `imported` are replaced, too. These two can be NULL.
  */
 void sb_add_neutral_text(struct strbuf *sb, const struct model *from, const struct model *to,
-                         const struct source *source, const char *text);
+                         const struct source *source, const struct imported *imported,
+                         const char *text);
 
 #endif

@@ -173,7 +173,7 @@ static const char texts[] =
 	"    handover_command: qhandover\n"
 	"    start_command: qstart\n"
 	"    repair: {full: Qfull}\n"
-	"    assumes: [Qassumed, {text: Qpremise, service: qneeded, system: qsystem, mode: pass}]\n"
+	"    assumes: [Qassumed, {text: a majority, instead: Qinstead}, {text: Qpremise, service: qneeded, system: qsystem, mode: pass}]\n"
 	"  qown:\n"
 	"    params: {qparameter: {default: qword, choices: {qword: 2, qother: 1}}}\n"
 	"    aliases: {Qalias: {qparameter: $value}}\n"
@@ -250,18 +250,42 @@ static void names_in_a_text(void **state)
 		{"Black\nFriday, black \t friday, Black\xc2\xa0" "Friday", "scenario-1, scenario-1, scenario-1"},
 		{"Hall\r\n 1", "shared-2"},
 		{"b-\nrack-11, us/\nb-rack-1, b- rack- 1", "rack-2, rack-3, rack-1"},
+		{"b rack 11 and power", "rack-2 and shared"},
+		{"k-12.example.net, k-12 or 10.0.0.7, 12 times", "host-2, host-2 or host-2, 12 times"},
+		{"secret/folder/eu.yaml, folder/eu.yaml", "placement.yaml, placement.yaml"},
+		{"in secret/folder or folder", "in directory or directory"},
 		{"", ""},
 	};
 	struct model *m = given_model(cluster), *renamed = copy_with_neutral_names(m);
-	const struct source source = {.name = "folder/eu.yaml"};
+	const struct source source = {.name = "secret/folder/eu.yaml"};
+	struct imported_name names[] = {{"k-12.example.net", "h2"}, {"10.0.0.7", "h2"}, {"12", "h2"}};
+	const struct imported imported = {.names = names, .nnames = COUNT_OF(names)};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
 		CLEANUP(sb_release) struct strbuf sb = {0};
 
-		sb_add_neutral_text(&sb, m, renamed, &source, cases[i].text);
+		sb_add_neutral_text(&sb, m, renamed, &source, &imported, cases[i].text);
 		assert_string_equal(sb_text(&sb), cases[i].want);
 	}
+	model_free(renamed);
+	model_free(m);
+}
+
+static void parts_of_names_in_a_text(void **state)
+{
+	struct model *m = given_model(
+		"faultline: 1\nlevels: [host]\ntopology: [db1.corp.net, host.corp.net]\n"
+		"services: {kafka: {groups: {orders-0: [db1.corp.net], shard-1: [db1.corp.net],\n"
+		"                            'shop:mails': [db1.corp.net]}}}\n");
+	struct model *renamed = copy_with_neutral_names(m);
+	CLEANUP(sb_release) struct strbuf sb = {0};
+
+	(void)state;
+	sb_add_neutral_text(&sb, m, renamed, NULL, NULL,
+	                    "orders, shard orders-0, mails of shop, host db1");
+	assert_string_equal(sb_text(&sb),
+	                    "service-1, shard service-1-0, service-1 of service-1, host host-1");
 	model_free(renamed);
 	model_free(m);
 }
@@ -335,6 +359,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_words_of_any_file), cmocka_unit_test(no_text_of_any_field),
 		cmocka_unit_test(names_count_in_file_order), cmocka_unit_test(names_in_a_text),
+		cmocka_unit_test(parts_of_names_in_a_text),
 		cmocka_unit_test(contents_of_own_systems), cmocka_unit_test(same_outcomes),
 	};
 
