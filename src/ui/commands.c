@@ -676,7 +676,7 @@ void ui_run_command(struct ui *ui, const struct ui_command *c, int with)
 
 /* Views in which a key may work, and the command that opens each. */
 static const struct { unsigned mode; const char *where, *by; } places[] = {
-	{MODE_PANELS, "the views", "back"}, {MODE_DOMAINS, "Tree and Map", "domains"},
+	{MODE_PANELS, NULL, "back"}, {MODE_DOMAINS, "Tree and Map", "domains"},
 	{MODE_SHARDS, "Shards", "groups"}, {MODE_MAP, "Map", "map"},
 	{MODE_RANKING, "Worst failures", "hurts"}, {MODE_TIMELINE, "Timeline", "timeline"},
 };
@@ -692,8 +692,11 @@ void ui_report_unused_key(struct ui *ui, int32_t key)
 
 		if (!c || (places[i].mode & ~c->modes))
 			continue;
-		ui_say(ui, "%s works in %s: press %s first.", sb_text(&name), places[i].where,
-		       ui_key(ui, leads_there ? places[i].by : "back"));
+		const char *first = ui_key(ui, leads_there ? places[i].by : "back");
+		if (places[i].where)
+			ui_say(ui, "%s works in %s: press %s first.", sb_text(&name), places[i].where, first);
+		else
+			ui_say(ui, "%s doesn't work here: press %s first.", sb_text(&name), first);
 		return;
 	}
 	ui_say(ui, "%s does nothing%s. Press %s for help.", sb_text(&name),

@@ -233,7 +233,7 @@ static void service_table_draw(const struct ui *ui, struct grid *g, struct rect 
 	}
 	struct pen p = pen_at(g, narrow ? r.x : r.x + c.then, r.y, narrow ? r.w : r.w - c.then);
 	put_forecast_heading(ui, &p);
-	if (ui->w >= TWO_OUTLOOKS_W && ui->outlook.drained) {
+	if (ui->w >= TWO_OUTLOOKS_W && ui->outlook.drained && outlook_has_step(ui)) {
 		p = pen_at(g, r.x + c.drained, r.y, r.w - c.drained);
 		put_condition_of_forecast(ui, &p, " is shut down", " are shut down");
 	}

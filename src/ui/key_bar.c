@@ -30,6 +30,14 @@ static bool lists_problems(const struct ui *ui)
 	return !ui->explains_shard && !ui->explains_step;
 }
 
+static bool is_selection_down_by_others(const struct ui *ui, enum mark mark)
+{
+	struct targets targets;
+
+	ui_targets(ui, &targets);
+	return are_down_by_others(ui, &targets, mark);
+}
+
 /* Returns whether the command would do something now. */
 static bool can_do_something(const struct ui *ui, const char *command)
 {
@@ -51,11 +59,12 @@ static bool can_do_something(const struct ui *ui, const char *command)
 		        ui_place(ui) != NO_PLACE);
 	}
 	if (!strcmp(command, "toggle-kill"))
-		return has_target;
+		return has_target && !is_selection_down_by_others(ui, MARK_KILLED);
 	if (!strcmp(command, "toggle-drain")) {
 		enum effect e = actions_would_toggle(ui, VERB_DRAIN);
 
-		return has_target && (e == EFFECT_DONE || e == EFFECT_ALREADY);
+		return has_target && (e == EFFECT_DONE || e == EFFECT_ALREADY) &&
+		       !is_selection_down_by_others(ui, MARK_DRAINED);
 	}
 	if (!strcmp(command, "toggle-cut")) { /* otherwise this key is only in the help */
 		struct domain_status status = {.cut = NULL};

@@ -342,7 +342,7 @@ static void a_key_without_effect__says_so(void **state)
 	assert_shows(press(&f, "x"), "x works in Timeline: press 4 first.");
 	assert_shows(press(&f, "E"), "E does nothing. Press ? for help.");
 	assert_shows(press(&f, "PK"), "K works in Tree and Map: press Esc first.");
-	assert_shows(press(&f, "1"), "1 works in the views: press Esc first.");
+	assert_shows(press(&f, "1"), "1 doesn't work here: press Esc first.");
 	assert_shows(press(&f, "?K"), "K works in Tree and Map");
 	assert_shows(press(&f, "j"), "Esc back");
 	assert_int_equal(state_length(f.s), 0);

@@ -52,6 +52,37 @@ static void kill__again_heals(void **state)
 	release(&f);
 }
 
+static void a_dead_box__is_not_offered_to_fail(void **state)
+{
+	(void)state;
+	struct fixture f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [n1, n2], b: [n3]}\n"
+	                             "services: {kv: {replicas: [n1, n2, n3]}}\n", 100, 30, true);
+
+	assert_hides(press(&f, ":kill n1 n2<Enter>1g"), "K kill"); /* because of all that is inside */
+	assert_hides(screen(&f), "D shut");
+	assert_hides(screen(&f), "If a fails");
+	assert_shows(press(&f, "j"), "K heal n1");
+	assert_hides(press(&f, "u:kill a<Enter>gj"), "K kill"); /* because of the box around it */
+	assert_hides(screen(&f), "If n1 fails");
+	assert_shows(press(&f, "u:drain a<Enter>gj"), "K kill n1"); /* its data can still go offline */
+	assert_hides(screen(&f), "D shut");
+	release(&f);
+}
+
+static void down__finds_what_the_headline_calls_down(void **state)
+{
+	(void)state;
+	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: [n1, n2]\n"
+	                             "services: {db: {system: primary-standby, replicas: [n1, n2]}}\n",
+	                             100, 30, true);
+
+	assert_shows(press(&f, ":kill n1<Enter>"), "db is down");
+	assert_shows(press(&f, "fdown<Enter>"), "filtered: 1 of 1");
+	assert_shows(screen(&f), "until promoted"); /* the row of the filter hides no shard */
+	assert_shows(press(&f, ":filter status:down<Enter>"), "filtered: 0 of 1");
+	release(&f);
+}
+
 static void accept__is_offered_only_where_it_helps(void **state)
 {
 	(void)state;
@@ -428,6 +459,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(kill__shows_its_effects_at_once),
 		cmocka_unit_test(kill__again_heals),
+		cmocka_unit_test(a_dead_box__is_not_offered_to_fail),
+		cmocka_unit_test(down__finds_what_the_headline_calls_down),
 		cmocka_unit_test(accept__is_offered_only_where_it_helps),
 		cmocka_unit_test(remedies__work_where_they_are_shown),
 		cmocka_unit_test(lost_writes__are_blamed_on_the_step_that_lost_them),

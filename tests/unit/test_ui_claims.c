@@ -166,7 +166,7 @@ static unsigned check_table(struct world *w)
 	place_id p = ui_place(w->ui);
 	unsigned checked = 0;
 
-	if (p == NO_PLACE || w->ui->outlook.heals)
+	if (p == NO_PLACE || w->ui->outlook.heals || !outlook_has_step(w->ui))
 		return 0;
 	for (uint32_t s = 0; s < w->m->nservices; s++) {
 		CLEANUP(sb_release) struct strbuf text = {0};

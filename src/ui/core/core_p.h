@@ -193,6 +193,11 @@ size_t ui_places(const struct ui *ui, place_id ret[2]);
 /* Finds the targets of an action: the selected pair, or the marked domains, or the selected one. */
 struct targets { const place_id *at; size_t len; place_id selected[2]; };
 void ui_targets(const struct ui *ui, struct targets *ret);
+/*
+ * Returns whether all are dead, or for MARK_DRAINED also shut down, only because of other places:
+ * those around them, inside them, or shared ones.
+ */
+bool are_down_by_others(const struct ui *ui, const struct targets *targets, enum mark mark);
 /* Returns the first selected place, or NO_PLACE. */
 place_id ui_place(const struct ui *ui);
 /* Return the selection of a panel. NO_PLACE and NO_SHARD mean that there is none of this kind. */

@@ -244,11 +244,13 @@ void outlook_set_step(struct ui *ui, const char *typed)
 {
 	struct step_outlook *o = &ui->outlook;
 
-	/* Heals the targets if all are down, and kills them otherwise. */
+	/* Heals the targets if all are down, and kills them otherwise. A dead box can't fail again. */
 	struct targets targets;
 
 	ui_targets(ui, &targets);
 	vec_clear(&o->actions);
+	if (are_down_by_others(ui, &targets, MARK_KILLED))
+		targets.len = 0;
 	o->heals = targets.len > 0;
 	VEC_EACH(p, &targets)
 		o->heals &= state_mark(ui->state, *p) != MARK_NONE;

@@ -97,6 +97,14 @@ struct domain_status domain_status_of(const struct ui *ui, place_id p)
 	return status;
 }
 
+bool are_down_by_others(const struct ui *ui, const struct targets *targets, enum mark mark)
+{
+	VEC_EACH(p, targets)
+		if (state_mark(ui->state, *p) != MARK_NONE || domain_status_of(ui, *p).mark < mark)
+			return false;
+	return targets->len > 0;
+}
+
 place_id find_failed_place(const struct ui *ui, domain_id d, domain_id *ret_inside)
 {
 	for (; d != ROOT; d = ui->m->domains[d].parent) {

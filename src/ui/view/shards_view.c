@@ -824,7 +824,9 @@ static uint32_t selected_shard(const struct ui *ui)
 
 static uint32_t count_shard_rows(const struct ui *ui)
 {
-	return ui->m->nshards * (ui_is_narrow(ui) ? 2 : 1);
+	CLEANUP(lines_release) struct lines foot = write_filter(ui, ui->w - 2);
+
+	return ui->m->nshards * (ui_is_narrow(ui) ? 2 : 1) + (uint32_t)foot.all.len;
 }
 
 void shards_select_as(struct ui *ui, const struct ui *other)
