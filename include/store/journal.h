@@ -87,6 +87,7 @@ struct saved_file {
 	char hash[SHA256_HEX];
 	const struct saved_inclusion *inclusions; /* in the order of loading */
 	size_t ninclusions;
+	const double *usual_load; /* see struct source */
 };
 
 /*
@@ -95,7 +96,7 @@ struct saved_file {
  * the reason. The data is kept in memory, and the next call tries again.
  */
 struct recording;
-/* The journal, and the texts of the file and its inclusions, must outlive the recording. */
+/* The journal, and the texts, inclusions and load of the file, must outlive the recording. */
 struct recording *recording_new(struct journal *j, const struct saved_file *file, int64_t began);
 /* Adds a step, in the syntax of typed actions. Steps that are undone now can't be redone later. */
 bool recording_step(struct recording *r, const char *actions, int64_t at,
@@ -145,6 +146,7 @@ struct saved_session {
 	size_t len;
 	struct saved_inclusion *inclusions;
 	size_t ninclusions;
+	const double *usual_load; /* see struct source */
 	struct saved_step *steps;
 	size_t nsteps;
 };

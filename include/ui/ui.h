@@ -90,6 +90,8 @@ struct ui_options {
 	const char *name; /* name of the file, for the top line; copied */
 	/* Imported exports as command-line arguments, or NULL if `name` is a placement file. Copied. */
 	const char *exports;
+	const char *nodes; /* --nodes for `exports`, or NULL. Copied. */
+	int64_t session;   /* the saved session that has the placement if no file does, else 0 */
 	/*
 	 * Actions that lead from the file to this placement, if moves are only tried, and the moves as
 	 * "orders-2 moved from b1 to b4". Copied.

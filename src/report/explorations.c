@@ -9,6 +9,7 @@
 #include "engine/outcome.h"
 #include "formats/inventory.h"
 #include "report/json.h"
+#include "store/saved_file.h"
 #include "words/result_words.h"
 
 /* Adds text such as "2 steps, 1 undone". */
@@ -154,10 +155,12 @@ static void exploration_text(FILE *out, const struct saved_session *e)
 	CLEANUP(sb_release) struct strbuf actions = {0}, line = {0};
 	add_actions(&actions, e);
 	sb_addf(&line, "faultline log %lld --source | faultline whatif -", (long long)e->about.id);
-	if (*e->about.path)
+	if (has_placement_file(e))
 		sb_add_command(&text, "faultline whatif", find_usable_name(&e->about), sb_text(&actions));
 	else
 		sb_add_command(&text, sb_text(&line), NULL, sb_text(&actions));
+	if (e->usual_load)
+		sb_addf(&text, " --load %g%%", *e->usual_load * 100);
 	sb_add(&text, "\n\n");
 	for (size_t i = 0; i < e->nsteps; i++) {
 		sb_addf(&text, "%3zu  ", i + 1);

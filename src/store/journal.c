@@ -92,8 +92,14 @@ static const char inclusions[] =
  */
 static const char member_actions[] = "";
 
+/* --load of the sessions that have one, as a share */
+static const char loads[] =
+	"CREATE TABLE loads("
+	"  exploration INTEGER PRIMARY KEY REFERENCES explorations(id) ON DELETE CASCADE,"
+	"  share REAL NOT NULL);";
+
 const char *const journal_schema[] = {
-	explorations, checks, tokens, inclusions, member_actions,
+	explorations, checks, tokens, inclusions, member_actions, loads,
 };
 const int journal_version = COUNT_OF(journal_schema);
 

@@ -129,6 +129,18 @@ static bool read_inclusions(struct journal *j, struct arena *a, struct saved_ses
 	return journal_rows_end(j, st, a);
 }
 
+/* Skips values that --load can't have. */
+static bool read_load(struct journal *j, struct arena *a, struct saved_session *ret)
+{
+	DB_STATEMENT st = db_query(
+		j->db, "SELECT share FROM loads WHERE exploration = ?1 AND share BETWEEN 0 AND 1e7", "%jd",
+		ret->about.id);
+
+	if (db_row(st))
+		ret->usual_load = arena_copy(a, &(double){sqlite3_column_double(st, 0)}, sizeof(double));
+	return journal_rows_end(j, st, a);
+}
+
 /* Must run in a transaction, so that no steps are added between the queries. */
 static enum journal_found read_session(struct journal *j, int64_t id, struct arena *a,
                                        struct saved_session *ret)
@@ -142,7 +154,8 @@ static enum journal_found read_session(struct journal *j, int64_t id, struct are
 		return journal_rows_end(j, st, a) ? JOURNAL_NO_SUCH : JOURNAL_UNREAD;
 	ret->about = read_about(st, a);
 	ret->text = read_content(st, ABOUT_COLUMNS, a, &ret->len);
-	return read_inclusions(j, a, ret) && read_steps(j, a, ret) ? JOURNAL_FOUND : JOURNAL_UNREAD;
+	bool ok = read_inclusions(j, a, ret) && read_load(j, a, ret) && read_steps(j, a, ret);
+	return ok ? JOURNAL_FOUND : JOURNAL_UNREAD;
 }
 
 enum journal_found journal_read(struct journal *j, int64_t id, struct arena *a,

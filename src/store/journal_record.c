@@ -125,6 +125,16 @@ static bool insert_inclusions(struct recording *r, int64_t id)
 	return st;
 }
 
+static bool insert_load(struct recording *r, int64_t id)
+{
+	if (!r->file.usual_load)
+		return true;
+	DB_STATEMENT st = db_prepare(r->j->db, "INSERT INTO loads(exploration, share) VALUES(?1, ?2)");
+
+	return st && sqlite3_bind_double(st, 2, *r->file.usual_load) == SQLITE_OK &&
+	       db_write(st, "%jd", id);
+}
+
 static int64_t insert_exploration(struct recording *r)
 {
 	DB_STATEMENT st = db_prepare(
@@ -136,7 +146,7 @@ static int64_t insert_exploration(struct recording *r)
 	    !db_write(st, "%s%s%jd%jd%jd", r->file_name, r->path, content, r->began, r->token))
 		return 0;
 	int64_t id = sqlite3_last_insert_rowid(r->j->db);
-	return insert_inclusions(r, id) ? id : 0;
+	return insert_inclusions(r, id) && insert_load(r, id) ? id : 0;
 }
 
 /*

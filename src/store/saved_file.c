@@ -22,6 +22,15 @@ bool read_file_from_journal(struct source *source, const char *path, const char 
 	return false;
 }
 
+bool has_placement_file(const struct saved_session *e)
+{
+	CLEANUP(source_release) struct source current = {0};
+	const char *why;
+
+	return read_file_from_journal(&current, e->about.path, &why) &&
+	       looks_like_faultline_file(&current);
+}
+
 static void save_inclusions(struct saved_file *file, const struct source *source, struct arena *a)
 {
 	const struct inclusion *all = source_inclusions(source, &file->ninclusions);
@@ -44,7 +53,8 @@ struct saved_file saved_file_from_source(const struct source *source, struct are
 	struct saved_file file = {.name = source->name,
 	                          .path = "",
 	                          .text = source->text,
-	                          .len = source->len};
+	                          .len = source->len,
+	                          .usual_load = source->usual_load};
 	CLEANUP(free_pointer) char *path = *source->name == '<' ? NULL : path_real(source->name);
 
 	if (path)

@@ -5,6 +5,7 @@
 #include "ui/ui_p.h"
 
 #include "report/reports.h"
+#include "words/load_words.h"
 
 /*
  * ---- search: in the view with the focus, or among the domains. On a panel, shards are searched if
@@ -113,31 +114,48 @@ static void add_steps(struct strbuf *sb, const struct ui *ui)
 	}
 }
 
-static void add_whatif(struct strbuf *sb, const struct ui *ui, const struct strbuf *actions)
+/* Adds a command with the placement: "faultline whatif cluster.yaml". */
+static void add_command(struct strbuf *sb, const struct ui *ui, const char *name)
 {
 	CLEANUP(sb_release) struct strbuf command = {0};
+	const char *file = ui->session || !strcmp(ui->name, "<stdin>") ? "-" : ui->name;
 
-	sb_add(&command, "faultline whatif");
-	if (ui->exports)
+	if (ui->session)
+		sb_addf(&command, "faultline log %lld --source | ", (long long)ui->session);
+	sb_addf(&command, "faultline %s", name);
+	if (ui->exports && !ui->session)
 		sb_addf(&command, " %s", ui->exports);
-	sb_add_command(sb, sb_text(&command),
-	               ui->exports ? NULL : (strcmp(ui->name, "<stdin>") ? ui->name : "-"),
-	               sb_text(actions));
+	sb_add_command(sb, sb_text(&command), ui->exports && !ui->session ? NULL : file, "");
 }
 
 /*
  * For exports, `whatif` starts with everything that was down in them, unless the actions begin with
- * 'heal'.
+ * 'heal'. `steps` is a text of actions.
  */
-static bool must_start_with_heal(const struct ui *ui)
+static bool must_start_with_heal(const struct ui *ui, const char *steps)
 {
 	const struct scenario *found = ui->exports ? scenario_named(ui->m, AS_FOUND) : NULL;
-	uint32_t n = 0;
+	CLEANUP(sb_release) struct strbuf down = {0};
 
-	while (found && n < found->nsteps && n < state_position(ui->state) &&
-	       same_step(state_step_at(ui->state, n), &found->steps[n]))
-		n++;
-	return found && n < found->nsteps;
+	if (!found || !found->nsteps)
+		return false;
+	sb_add_sequence(&down, ui->m, found->steps, found->nsteps);
+	return strncmp(steps, sb_text(&down), down.len) != 0 ||
+	       (steps[down.len] && strncmp(steps + down.len, " then ", 6) != 0);
+}
+
+/* Puts before the steps what leads from the files to the placement on the screen. */
+static void prepend_start(struct strbuf *steps, const struct ui *ui)
+{
+	const char *const parts[] = {must_start_with_heal(ui, sb_text(steps)) ? "heal" : NULL,
+	                             ui->tried, steps->len ? sb_text(steps) : NULL};
+	struct strbuf all = {0};
+
+	for (size_t i = 0; i < COUNT_OF(parts); i++)
+		if (parts[i])
+			sb_addf(&all, "%s%s", all.len ? " then " : "", parts[i]);
+	sb_release(steps);
+	*steps = all;
 }
 
 /* A plan for Kafka needs the IDs of the brokers, so their names must end with them. */
@@ -158,46 +176,50 @@ static bool has_brokers_with_ids(const struct model *m)
 
 void sb_add_way_to_fix(struct strbuf *sb, const struct ui *ui)
 {
-	CLEANUP(sb_release) struct strbuf command = {0}, actions = {0};
+	CLEANUP(sb_release) struct strbuf actions = {0};
 	bool kafka = has_brokers_with_ids(ui->m);
 
 	if (ui->page || (*ui->name == '<' && !ui->exports))
 		return;
-	sb_add(&command, "faultline suggest");
-	if (ui->exports)
-		sb_addf(&command, " %s", ui->exports);
 	sb_add(sb, kafka ? "To move it in Kafka:  " : "To change the file:  ");
-	sb_add_command(sb, sb_text(&command), ui->exports ? NULL : ui->name, "");
+	add_command(sb, ui, "suggest");
 	add_steps(&actions, ui);
 	if (actions.len)
 		sb_add_command(sb, " --after", sb_text(&actions), "");
+	sb_add_load_option(sb, ui->m);
 	sb_add(sb, kafka ? " --format kafka > plan.json" : " --format yaml > fixed.yaml");
 }
 
 void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 {
-	CLEANUP(sb_release) struct strbuf actions = {0};
+	CLEANUP(sb_release) struct strbuf actions = {0}, other = {0};
+	bool is_lesson = !strncmp(ui->name, "<lesson ", 8);
+	bool is_builtin = is_lesson || !strcmp(ui->name, "<example>"); /* `whatif` needs a file */
+	bool compares = ui->open == VIEW_COMPARE && !is_builtin;
 
-	if (ui->open == VIEW_COMPARE && strcmp(ui->name, "<example>") != 0) {
-		CLEANUP(sb_release) struct strbuf one = {0}, other = {0};
-
-		compare_add_steps(&one, ui, 0);
-		compare_add_steps(&other, ui, 1);
-		add_whatif(sb, ui, &one);
-		sb_add_command(sb, " --against", sb_text(&other), "");
-		return;
-	}
-	sb_add(&actions, must_start_with_heal(ui) ? "heal" : "");
-	if (ui->tried)
-		sb_addf(&actions, "%s%s", actions.len ? " then " : "", ui->tried);
-	add_steps(&actions, ui);
-	if (!strncmp(ui->name, "<lesson ", 8))
-		sb_addf(sb, "faultline %.*s", (int)strlen(ui->name) - 2, ui->name + 1);
-	else if (strcmp(ui->name, "<example>") != 0)
-		add_whatif(sb, ui, &actions);
+	if (compares)
+		compare_add_steps(&actions, ui, 0);
 	else
-		sb_add_command(sb, actions.len ? "faultline --after" : "faultline",
-		               actions.len ? sb_text(&actions) : NULL, "");
+		add_steps(&actions, ui);
+	prepend_start(&actions, ui);
+	if (is_lesson)
+		sb_addf(sb, "faultline %.*s", (int)strlen(ui->name) - 2, ui->name + 1);
+	else if (is_builtin)
+		sb_add(sb, "faultline");
+	else
+		add_command(sb, ui, "whatif");
+	if (is_builtin && actions.len)
+		sb_add_command(sb, " --after", sb_text(&actions), "");
+	else
+		sb_add_command(sb, "", NULL, sb_text(&actions));
+	if (compares) {
+		compare_add_steps(&other, ui, 1);
+		prepend_start(&other, ui);
+		sb_add_command(sb, " --against", sb_text(&other), "");
+	}
+	if (ui->nodes)
+		sb_add_command(sb, " --nodes", ui->nodes, "");
+	sb_add_load_option(sb, ui->m);
 }
 
 /* ---- moving the selection ---- */

@@ -26,6 +26,8 @@ struct ui *ui_new(struct state *s, const struct ui_options *options)
 	ui->name = xstrdup(options->name ? options->name : "");
 	ui->live = options->live;
 	ui->exports = options->exports ? xstrdup(options->exports) : NULL;
+	ui->nodes = options->nodes ? xstrdup(options->nodes) : NULL;
+	ui->session = options->session;
 	ui->tried = options->tried ? xstrdup(options->tried) : NULL;
 	ui->moves = options->moves ? xstrdup(options->moves) : NULL;
 	ui->ascii = options->ascii;
@@ -79,7 +81,8 @@ void ui_free(struct ui *ui)
 	sb_release(&ui->message);
 	sb_release(&ui->notice);
 	free_all(ui->marked.at, ui->dangers.changes, ui->remedies.of, ui->searched, ui->wanted_file,
-	         ui->next_lesson, ui->next_title, ui->name, ui->exports, ui->tried, ui->moves, ui);
+	         ui->next_lesson, ui->next_title, ui->name, ui->exports, ui->nodes, ui->tried,
+	         ui->moves, ui);
 }
 
 const char *ui_wanted_file(const struct ui *ui)

@@ -156,6 +156,57 @@ static void a_session_of_an_export__is_not_compared_with_it(void **state)
 	PRINTS(f, "topics.txt: changes since then are not known", "log", "1");
 }
 
+static void a_session_of_exports__has_their_placement(void **state)
+{
+	struct fixture *f = *state;
+	struct harness *h = START(f, "tests/cases/exports-as-files/topics.txt",
+	                          "tests/cases/exports-as-files/brokers.txt");
+	char path[128];
+
+	assert_true(harness_wait(h, "? help", PATIENCE));
+	harness_send(h, ":kill hall-1\r");
+	assert_true(harness_wait(h, "hall-1 and broker-13 failed.", PATIENCE));
+	quit(h);
+	snprintf(path, sizeof(path), "%s/drill.yaml", f->folder);
+	PRINTS(f, "press 'o' in: faultline", "log", "1", "--export", path);
+	PRINTS(f, "Step 2: kill hall-1", "whatif", path, "--scenario", "exploration-1");
+	PRINTS(f, "Step 1: kill broker-13", "whatif", path, "--scenario", "as-found");
+	h = START(f, "replay", "1");
+	assert_true(harness_wait(h, "? help", PATIENCE));
+	harness_send(h, "y");
+	assert_true(harness_wait(h, "faultline log 1 --source | faultline whatif - kill broker-13", PATIENCE));
+	quit(h);
+}
+
+static void a_session__keeps_the_load(void **state)
+{
+	struct fixture *f = *state;
+	struct harness *h = START(f, f->file, "--load", "80%");
+
+	assert_true(harness_wait(h, "? help", PATIENCE));
+	harness_send(h, "K");
+	assert_true(harness_wait(h, "160 %", PATIENCE));
+	quit(h);
+	PRINTS(f, "kill a --load 80%\r\n", "log", "1");
+	h = START(f, "replay", "1");
+	assert_true(harness_wait(h, "160 %", PATIENCE));
+	harness_send(h, "r");
+	assert_true(harness_wait(h, "Reloaded", PATIENCE));
+	assert_true(harness_wait(h, "160 %", PATIENCE));
+	quit(h);
+}
+
+static void a_lesson__is_copied_with_its_steps(void **state)
+{
+	struct fixture *f = *state;
+	struct harness *h = START(f, "lesson", "1", "--after", "kill rack-1");
+
+	assert_true(harness_wait(h, "rack-1 failed.", PATIENCE));
+	harness_send(h, "y");
+	assert_true(harness_wait(h, "faultline lesson 1-one-rack --after 'kill rack-1'", PATIENCE));
+	quit(h);
+}
+
 static void a_name_after_a_reload__keeps_the_steps(void **state)
 {
 	struct fixture *f = *state;
@@ -463,6 +514,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_killed_exploration__is_listed_and_told),
 		TEST(a_session_of_an_export__is_not_compared_with_it),
+		TEST(a_session_of_exports__has_their_placement),
+		TEST(a_session__keeps_the_load),
+		TEST(a_lesson__is_copied_with_its_steps),
 		TEST(a_name_after_a_reload__keeps_the_steps),
 		TEST(an_export__can_be_opened),
 		TEST(an_export__is_a_scenario_when_it_is_pasted),

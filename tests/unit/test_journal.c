@@ -744,7 +744,7 @@ static void a_journal_with_member_actions__is_left_alone_by_older_programs(void 
 	hash_file(f->path, before);
 	j = journal_open_with(f->path, JOURNAL_WRITE, journal_schema, 4);
 	assert_int_equal(journal_trouble(j), JOURNAL_NEWER);
-	assert_non_null(strstr(journal_why(j), "version 5"));
+	assert_non_null(strstr(journal_why(j), "knows up to 4"));
 	journal_close(j);
 	hash_file(f->path, after);
 	assert_string_equal(before, after);

@@ -9,6 +9,8 @@ static const struct option_row lesson_options[] = {
 	           .help = "for the back rows: a fact a screen, in large letters"),
 	OPTION_ROW('n', "notes", OPTION_FLAG, notes,
 	           .help = "print the instructor's notes with all questions and answers"),
+	OPTION_ROW('a', "after", OPTION_TEXT, after, .argument = "ACTIONS",
+	           .help = "open the explorer with the placement of the lesson, after these actions"),
 	SCREEN_ROWS,
 	OPTIONS_END,
 };
@@ -42,10 +44,14 @@ static int run(const struct invocation *in)
 {
 	if (in->nwords > 1)
 		return report_usage_error("only one lesson can be opened");
+	if (in->set.after && (!in->nwords || in->set.notes))
+		return report_usage_error("--after needs a lesson, and can't be combined with --notes");
 	if (!in->nwords)
 		return list_lessons(&in->set);
 	struct command_input s = {0};
 	int status = open_lesson(&s, in, in->words[0]);
+	if (status == EXIT_OK)
+		status = plan_option(s.model, "after", in->set.after, &s.arena, &s.steps);
 	if (status == EXIT_OK && !in->set.notes)
 		status = require_terminal(in, "lesson --notes", "LESSON");
 	if (status == EXIT_OK && !in->set.notes)

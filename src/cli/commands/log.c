@@ -8,6 +8,7 @@
 #include "cli/pipes_p.h"
 #include "formats/inventory.h"
 #include "report/reports.h"
+#include "store/saved_file.h"
 
 static const struct option_row log_options[] = {
 	FORMAT_ROW,
@@ -19,7 +20,7 @@ static const struct option_row log_options[] = {
 	           .help = "only sessions with this text in the name, file name or actions"),
 	OPTION_ROW(0, "source", OPTION_FLAG, source, .help = "print the saved file of a session"),
 	OPTION_ROW(0, "export", OPTION_TEXT, export, .argument = "FILE.yaml",
-	           .help = "export a session as a scenario that includes its placement; '-' prints only "
+	           .help = "export a session as a scenario with its placement; '-' prints only "
 	                   "the scenario, to append to the placement"),
 	OPTION_ROW(0, "delete", OPTION_TEXT, remove, .argument = "ID", .help = "delete a session"),
 	OPTION_ROW(0, "prune", OPTION_TEXT, prune, .argument = "AGE",
@@ -90,12 +91,25 @@ static bool is_valid(const char *path, struct strbuf *ret_why)
 	return false;
 }
 
-/* Writes a file that includes the placement, or only the scenario if it can't be included. */
+/* Adds the saved placement, with the scenario before those that it has. */
+static void add_saved_placement(struct strbuf *sb, const struct saved_session *e,
+                                const struct strbuf *scenario)
+{
+	const char *key = strstr(e->text, "\nscenarios:"), *rest = key ? strchr(key + 1, '\n') : NULL;
+
+	sb_addn(sb, e->text, rest ? (size_t)(key - e->text) : e->len);
+	sb_addf(sb, "\n%s%s", sb_text(scenario), rest ? rest + 1 : "");
+}
+
+/*
+ * Writes a file that includes the placement file, or without one has the saved placement. Writes
+ * only the scenario if that isn't valid.
+ */
 static int export_to_file(const char *path, const struct saved_session *e,
                           const struct strbuf *scenario)
 {
 	CLEANUP(free_pointer) char *folder = folder_of(path);
-	CLEANUP(free_pointer) char *placement = *e->about.path ? path_real(e->about.path) : NULL;
+	CLEANUP(free_pointer) char *placement = has_placement_file(e) ? path_real(e->about.path) : NULL;
 	CLEANUP(sb_release) struct strbuf text = {0}, include = {0}, why = {0}, command = {0};
 
 	if (folder && placement) {
@@ -103,6 +117,10 @@ static int export_to_file(const char *path, const struct saved_session *e,
 		sb_add(&text, "faultline: 1\ninclude: ");
 		sb_add_yaml(&text, sb_text(&include));
 		sb_addf(&text, "\n\n%s", sb_text(scenario));
+	} else if (e->text && !e->ninclusions) {
+		add_saved_placement(&text, e, scenario);
+	}
+	if (text.len) {
 		int status = write_new(path, &text);
 		if (status != EXIT_OK)
 			return status;

@@ -27,7 +27,8 @@ struct ui {
 	struct state *state;
 	const struct model *m;
 	char *name;
-	char *exports;       /* see ui_options; may be NULL */
+	char *exports, *nodes; /* see ui_options; may be NULL */
+	int64_t session;     /* see ui_options */
 	bool live;           /* see ui_options */
 	char *tried, *moves; /* the same */
 	bool typed;          /* the user types commands, so messages show their names instead of keys */
