@@ -145,6 +145,8 @@ static bool is_table_row(const struct grid *g, int y, const int *starts, int n)
 {
 	int cells = 0;
 
+	if (n && grid_at(g, starts[0], y)->ink == INK_NOTICE) /* it fits the columns only by chance */
+		return false;
 	for (int i = 1; i < n; i++) {
 		if (grid_at(g, starts[i] - 1, y)->cp != ' ')
 			return false;

@@ -79,7 +79,7 @@ static void down__finds_what_the_headline_calls_down(void **state)
 	assert_shows(press(&f, ":kill n1<Enter>"), "db is down");
 	assert_shows(press(&f, "fdown<Enter>"), "filtered: 1 of 1");
 	assert_shows(screen(&f), "until promoted"); /* the row of the filter hides no shard */
-	assert_shows(press(&f, ":filter status:down<Enter>"), "filtered: 0 of 1");
+	assert_shows(press(&f, ":filter status:down<Enter>"), "\n  filtered: 0 of 1");
 	release(&f);
 }
 

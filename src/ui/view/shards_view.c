@@ -785,7 +785,7 @@ static void draw_shards(const struct ui *ui, struct grid *g, struct rect r, bool
 	else if (!SHARDS(ui)->list.n && !ui_is_narrow(ui))
 		pen_putf(&first, INK_FAINT, "no shard passes the filter: %s ends it", ui_key(ui, "back"));
 	lines_put(&foot, 0, g,
-	          (struct rect){first.x, r.y + r.h - foot_rows, r.w - marker, foot_rows});
+	          (struct rect){r.x + marker, r.y + r.h - foot_rows, r.w - marker, foot_rows});
 }
 
 /* ---- the panel ---- */
