@@ -250,7 +250,8 @@ static const struct { const char *provisioner; enum volume_scope scope; } provis
 	{"local.csi.openebs.io", VOLUME_ON_NODE}, {"zfs.csi.openebs.io", VOLUME_ON_NODE},
 	{"topolvm.io", VOLUME_ON_NODE}, {"topolvm.cybozu.com", VOLUME_ON_NODE},
 	{"directpv-min-io", VOLUME_ON_NODE}, {"docker.io/hostpath", VOLUME_ON_NODE},
-	{"k8s.io/minikube-hostpath", VOLUME_ON_NODE},
+	{"k8s.io/minikube-hostpath", VOLUME_ON_NODE}, {"microk8s.io/hostpath", VOLUME_ON_NODE},
+	{"csi.scaleway.com", VOLUME_IN_ZONE},
 };
 
 /* Values of parameters, in any case, for which a disk exists in several zones. */

@@ -1076,6 +1076,8 @@ static void disks__keep_pods_in_a_zone(void **state)
 		{"storageClassName: a", "provisioner: pd.csi.storage.gke.io, parameters: {type: pd-ssd}", true},
 		{"storageClassName: a", "provisioner: pd.csi.storage.gke.io, parameters: {replication-type: regional-pd}", false},
 		{"", "provisioner: ebs.csi.aws.com", true},
+		{"", "provisioner: csi.scaleway.com", true},
+		{"", "provisioner: unknown.example.com", false},
 		{"storageClassName: null", "provisioner: ebs.csi.aws.com", true},
 		{"storageClassName: ''", "provisioner: ebs.csi.aws.com", false},
 		{"storageClassName: b", "provisioner: ebs.csi.aws.com", false},
@@ -1093,6 +1095,10 @@ static void disks__keep_pods_in_a_zone(void **state)
 		else
 			assert_finding(sb_text(&text), "3x1", "FL601", "2 of its 3 pods");
 	}
+	assert_silent(STATEFUL_SET("", "3", "containers: [{image: etcd}], " SPREAD)
+	              "  volumeClaimTemplates: [{spec: {storageClassName: a}}]\n---\n{apiVersion: storage.k8s.io/v1, kind: "
+	              "StorageClass, metadata: {name: a}, volumeBindingMode: WaitForFirstConsumer, provisioner: "
+	              "microk8s.io/hostpath}\n", "3x1");
 }
 
 /* Patches for Kustomize: their other rules are in the base. */
