@@ -471,10 +471,12 @@ static void find_held_pods(struct room_search *s, enum failure_level level,
 			struct displaced d = displaced_of(s, k, k->needed);
 			size_t why = s->resources.len + (rule->kind == RULE_SPREAD);
 			uint32_t held = 0;
+			/* once pods are placed, those of other workloads can only keep out more */
+			bool is_certain = !rule->others || s->q->placed;
 
 			if (rule->kind == RULE_APART)
 				held = count_held_apart(&d, rule);
-			else if (rule->kind == RULE_SPREAD && !rule->others && !has_disk(k->in))
+			else if (rule->kind == RULE_SPREAD && is_certain && !has_disk(k->in))
 				held = count_held_by_spread(&d, rule).least;
 			offer_shortage(most, (struct unplaced_pods){held, why, 0, k, false});
 			if (rule->kind == RULE_SPREAD && level < FAILURE_LEVELS &&

@@ -27,14 +27,19 @@ static void report_failed_domain(struct manifests *m, const struct workload *w,
 {
 	struct diag_list *diags = m->files.at[w->result.file].diags;
 	const char *failed = level == FAILURE_OF_ZONE ? "zone" : "node";
-	CLEANUP(sb_release) struct strbuf why = {0};
+	CLEANUP(sb_release) struct strbuf pods = {0}, why = {0};
 
 	explain_count(&why, rule, level);
-	struct diag *d = add_manifest_finding(
-		m, w, "FL608", SEVERITY_NOTE, rule->pos,
-		"when a %s fails, %s%u of %u pods of '%s' can't restart elsewhere, because %s", failed,
-		held.most > held.least ? "at least " : "", held.least, w->result.replicas, w->result.name,
-		sb_text(&why));
+	/* where the pods of other workloads are decides how many of its own pods fail */
+	if (rule->others && !m->set.running)
+		sb_addf(&pods, "pods of '%s' may be unable to", w->result.name);
+	else
+		sb_addf(&pods, "%s%u of %u pods of '%s' can't",
+		        held.most > held.least || rule->others ? "at least " : "", held.least,
+		        w->result.replicas, w->result.name);
+	struct diag *d = add_manifest_finding(m, w, "FL608", SEVERITY_NOTE, rule->pos,
+	                                      "when a %s fails, %s restart elsewhere, because %s", failed,
+	                                      sb_text(&pods), sb_text(&why));
 	diag_identity(diags, d, "pods of '%s' can't restart after the failure of a %s", w->result.name,
 	              failed);
 	diag_hint(diags, d, "%s%s%s", rule->honors_taints ? "" : "set nodeTaintsPolicy: Honor",
@@ -100,13 +105,14 @@ void report_failed_domains(struct manifests *m, const struct workload *w)
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next) {
 		if (!d->required || !d->own)
 			continue;
-		if (d->kind == RULE_SPREAD && !d->others) {
+		if (d->kind == RULE_SPREAD) {
 			enum failure_level level = is_zone_key(d->key) ? FAILURE_OF_ZONE : FAILURE_OF_HOST;
-			struct held_pods held = find_most_held(m, &filter, rule, w->result.replicas, level);
+			uint32_t pods = w->result.replicas + d->others;
+			struct held_pods held = find_most_held(m, &filter, rule, pods, level);
 
 			if (!held.least && level == FAILURE_OF_HOST) {
 				level = FAILURE_OF_ZONE;
-				held = find_most_held(m, &filter, rule, w->result.replicas, level);
+				held = find_most_held(m, &filter, rule, pods, level);
 			}
 			if (held.least)
 				report_failed_domain(m, w, d, level, held);

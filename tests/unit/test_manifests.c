@@ -56,6 +56,23 @@ static void end_check(struct checked *c)
 	source_release(&c->nodes);
 }
 
+/* The same for an export of nodes and pods. */
+static void check_running(struct checked *c, const char *text)
+{
+	*c = (struct checked){0};
+	source_from_text(&c->source, "cluster.yaml", text, strlen(text));
+	c->m = manifests_new(NULL, &(struct manifest_options){.running = true});
+	assert_true(manifests_add(c->m, &c->source, &c->diags));
+	manifests_check(c->m);
+}
+
+#define ZONE_NODE(name) \
+	"---\n{apiVersion: v1, kind: Node, metadata: {name: " name ", labels: {topology.kubernetes.io/zone: " name \
+	", kubernetes.io/hostname: " name "}}, status: {allocatable: {cpu: 4, memory: 1Gi, pods: 9}}}\n"
+#define OWNER(kind, name) ", ownerReferences: [{kind: " kind ", name: " name "}]"
+#define POD(name, app, owner, spec) \
+	"---\n{apiVersion: v1, kind: Pod, metadata: {name: " name ", labels: {app: " app "}" owner "}, spec: {" spec "}}\n"
+
 /* ---- cases ---- */
 
 static const struct workload_result *workload_of(const struct checked *c, const json_t *name)
@@ -1146,6 +1163,22 @@ static void sizes__are_zones_and_nodes(void **state)
 	sb_release(&text);
 }
 
+static void failed_domains__count_beside_a_canary(void **state)
+{
+	(void)state;
+	struct checked c;
+
+	assert_finding(WEB("3", ZONE_KEY, "") "---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: canary}\n"
+	               "spec: {selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}}}\n",
+	               "3x3", "FL608", "pods of 'web' may be unable to restart elsewhere");
+	check_running(&c, ZONE_NODE("a") ZONE_NODE("b") POD("p", "db", OWNER("ReplicaSet", "db"), "nodeName: a, " SPREAD)
+	              POD("q", "db", OWNER("ReplicaSet", "db"), "nodeName: b, " SPREAD)
+	              POD("r", "db", OWNER("ReplicaSet", "canary"), "nodeName: b"));
+	assert_int_equal(c.diags.all.len, 1);
+	assert_non_null(strstr(c.diags.all.at->message, "at least 1 of 2 pods of 'db' can't restart"));
+	end_check(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1188,6 +1221,7 @@ int main(void)
 		cmocka_unit_test(disks__keep_pods_in_a_zone),
 		cmocka_unit_test(patches__are_no_workloads),
 		cmocka_unit_test(sizes__are_zones_and_nodes),
+		cmocka_unit_test(failed_domains__count_beside_a_canary),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
