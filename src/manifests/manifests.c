@@ -34,7 +34,7 @@ static uint64_t hash_pod(const struct resource *r, const struct yaml_node *owner
 	uint64_t hash = hash_text(pod->has_disk, r->space);
 
 	hash = hash_node(hash, yaml_get(owner, "kind"));
-	hash = hash_node(hash, yaml_get(owner, "name"));
+	hash = hash_node(hash, owner ? yaml_get(owner, "name") : yaml_path(r->node, "metadata.labels"));
 	for (size_t i = 0; i < sizeof(rules) / sizeof(*rules); i++)
 		hash = hash_node(hash, yaml_get(r->spec, rules[i]));
 	for (const struct quantity *a = pod->requests; a; a = a->next)
@@ -68,11 +68,11 @@ static void add_kind(const struct resource *r, const struct yaml_node *owner,
                      const struct running_pod *pod)
 {
 	struct manifests *m = r->m;
-	const char *name = yaml_text(yaml_get(owner, "name"));
+	const char *name = owner ? yaml_text(yaml_get(owner, "name")) : r->name;
 	struct workload *w = add_workload(r, name, NULL, 0);
 
 	w->result.name = workload_name(&m->arena, name, r->labels);
-	w->result.kind = yaml_text(yaml_get(owner, "kind"));
+	w->result.kind = owner ? yaml_text(yaml_get(owner, "kind")) : r->kind;
 	w->pos = w->replicas_pos = r->node->pos;
 	read_pod_rules(&m->arena, r->spec, &w->rules);
 	w->requests = pod->requests;
@@ -135,7 +135,7 @@ static void read_pod(struct resource *r)
 		m->pod_space = NULL;
 	if (yaml_is(yaml_get(owner, "kind"), "DaemonSet") && yaml_text(yaml_get(owner, "name")))
 		table_add(&m->running_daemons, hash_text(hash_text(0, r->space), yaml_get(owner, "name")->text), 0);
-	if (is_replaced(owner)) {
+	if (is_replaced(owner) || (!owner && !pod.node)) { /* it needs a node, now or after a failure */
 		pod.workload = table_find_or_add(&m->running_kinds, hash_pod(r, owner, &pod),
 		                                 (uint32_t)m->workloads.len);
 		if (pod.workload == m->workloads.len) {
@@ -143,6 +143,13 @@ static void read_pod(struct resource *r)
 			add_kind(r, owner, &pod);
 		}
 		m->workloads.at[pod.workload].result.replicas++;
+	} else {
+		uint64_t hash = hash_node(hash_text(0, r->space), yaml_get(metadata, "labels"));
+		uint32_t next = (uint32_t)m->other_pods.len;
+
+		hash = hash_node(hash, yaml_path(r->spec, "affinity.podAntiAffinity"));
+		if (table_find_or_add(&m->other_kinds, hash, next) == next)
+			add_other_pods(r, r->node);
 	}
 	vec_push(&m->running, pod);
 }
@@ -430,6 +437,7 @@ void manifests_free(struct manifests *m)
 		yaml_tree_release(&m->files.at[i].tree);
 	for (size_t i = 0; i < m->workloads.len; i++)
 		free(m->workloads.at[i].answer.pods);
+	table_release(&m->other_kinds);
 	table_release(&m->running_kinds);
 	table_release(&m->running_names);
 	table_release(&m->running_daemons);
@@ -439,7 +447,7 @@ void manifests_free(struct manifests *m)
 	cluster_free(m->named_cluster);
 	arena_release(&m->arena);
 	free_all(m->files.at, m->workloads.at, m->budgets.at, m->operated.at, m->daemon_sets.at,
-	         m->running.at, m->rooms.at, m->results.at, m->positions.at, m);
+	         m->other_pods.at, m->running.at, m->rooms.at, m->results.at, m->positions.at, m);
 }
 
 /*

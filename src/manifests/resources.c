@@ -477,11 +477,21 @@ void read_daemon_set(const struct resource *r)
 		.file = r->file,
 	};
 
+	add_other_pods(r, template);
 	if (!spec || (r->m->cluster && !r->m->cluster->has_amounts))
 		return;
 	read_pod_rules(a, spec, &d.rules);
 	d.requests = requests_of(r->m, r->file, spec);
 	vec_push(&r->m->daemon_sets, d);
+}
+
+/* A resource that isn't checked can have pods, too. */
+static void read_other_resource(const struct resource *r)
+{
+	const struct yaml_node *job = yaml_path(r->spec, "jobTemplate.spec");
+
+	add_other_pods(r, !strcmp(r->kind, "Pod") ? r->node : yaml_get(job ? job : r->spec, "template"));
+	report_unknown_resource(r);
 }
 
 static void read_budget(const struct resource *r)
@@ -604,7 +614,7 @@ static void read_resource(struct resource *r)
 	if (is_operator_resource(r->kind, r->group))
 		vec_push(&r->m->operated, *r);
 	else
-		report_unknown_resource(r);
+		read_other_resource(r);
 }
 
 #define MOST_LISTS 4u /* in each other */

@@ -86,6 +86,18 @@ static void pod_index_release(struct pod_index *index)
 	free_all(index->labels.at, index->matches.at);
 }
 
+/* Whether pods of a namespace match that belong to no workload. `file` has the selector. */
+static bool matches_other_pods(const struct manifests *m, const struct selector *s,
+                               const char *space, size_t file)
+{
+	VEC_EACH(o, &m->other_pods)
+		if (!strcmp(o->rules.space, space) && !s->missing &&
+		    m->files.at[o->file].scope == m->files.at[file].scope &&
+		    selector_matches(s, o->rules.labels))
+			return true;
+	return false;
+}
+
 /* ---- rules that count pods of other workloads ---- */
 
 static uint32_t count_matches(const struct pod_index *index, const struct workload *w,
@@ -105,13 +117,13 @@ static uint32_t count_matches(const struct pod_index *index, const struct worklo
 
 /* Pods with a required anti-affinity also keep out the pods that it selects. */
 static void mark_kept_apart(struct manifests *m, const struct pod_index *index,
-                            const struct workload *w, const struct domain_rule *d)
+                            const struct pod_rules *own, const struct domain_rule *d)
 {
 	for (size_t i = 0; i < index->matches.len && d->kind == RULE_APART && d->required; i++) {
 		struct workload *other = &m->workloads.at[index->matches.at[i]];
 
-		other->is_kept_apart |= other != w &&
-		                        term_selects_namespace(d, w->result.space, other->result.space);
+		other->is_kept_apart |= &other->rules != own &&
+		                        term_selects_namespace(d, own->space, other->result.space);
 	}
 }
 
@@ -129,13 +141,20 @@ void count_other_pods(struct manifests *m)
 			if (d->kind == RULE_TOGETHER || (d->own != COUNTS_ALL_PODS && spread))
 				continue;
 			find_pods(&index, &d->selector, spread ? w->result.space : NULL, w->result.file);
-			mark_kept_apart(m, &index, w, d);
+			mark_kept_apart(m, &index, &w->rules, d);
+			w->is_kept_apart |= d->required &&
+				matches_other_pods(m, &d->selector, w->result.space, w->result.file);
 			/* no other workload has pods of the same revision */
 			if (d->own != COUNTS_ALL_PODS)
 				continue;
 			d->others = count_matches(&index, w, spread ? NULL : d);
 		}
 	}
+	VEC_EACH(o, &m->other_pods)
+		for (const struct domain_rule *d = o->rules.domain_rules; d; d = d->next) {
+			find_pods(&index, &d->selector, NULL, o->file);
+			mark_kept_apart(m, &index, &o->rules, d);
+		}
 }
 
 /* ---- budgets ---- */
@@ -372,7 +391,8 @@ static void check_selectors(struct manifests *m, struct pod_index *index, struct
 		    !surely_differs(&d->selector, w))
 			continue;
 		find_pods(index, &d->selector, w->result.space, w->result.file);
-		if (!index->matches.len)
+		if (!index->matches.len &&
+		    !matches_other_pods(m, &d->selector, w->result.space, w->result.file))
 			report_no_match(m, w, &d->selector, d->pos, "anti-affinity");
 	}
 }
@@ -410,7 +430,8 @@ static void check_unused_budget(struct manifests *m, struct pod_index *index,
 	struct workload *first = NULL;
 	CLEANUP(sb_release) struct strbuf text = {0}, name = {0};
 
-	if (!b->pos.line || has_unknown_labels(m, b->space))
+	if (!b->pos.line || has_unknown_labels(m, b->space) ||
+	    matches_other_pods(m, &b->selector, b->space, b->file))
 		return;
 	for (size_t i = 0; i < m->workloads.len; i++) {
 		struct workload *w = &m->workloads.at[i];

@@ -72,6 +72,17 @@ void add_budget(const struct resource *r, struct budget b)
 	vec_push(&r->m->budgets, b);
 }
 
+void add_other_pods(const struct resource *r, const struct yaml_node *pod)
+{
+	struct other_pods o = {.rules.space = r->space, .file = r->file};
+
+	if (!pod)
+		return;
+	o.rules.labels = read_labels(&r->m->arena, yaml_path(pod, "metadata.labels"), NULL);
+	read_pod_rules(&r->m->arena, yaml_get(pod, "spec"), &o.rules);
+	vec_push(&r->m->other_pods, o);
+}
+
 const struct quantity *requests_of(struct manifests *m, size_t file, const struct yaml_node *spec)
 {
 	struct amount_reader r = {&m->arena, m->files.at[file].diags, SEVERITY_WARNING, false};

@@ -58,7 +58,7 @@ struct workload {
 	const struct workload *arbiter; /* of this workload, or NULL */
 	const struct quantity *requests; /* of each pod, if it is known how much room nodes have */
 	bool has_host_ports;           /* two of its pods can't run on the same node */
-	bool is_kept_apart;            /* anti-affinity of another workload keeps its pods away */
+	bool is_kept_apart;            /* other pods can keep its pods from nodes */
 	const char *survive;           /* set for this workload, or NULL */
 	struct src_pos system_pos;     /* of an annotation */
 	bool system_is_set;            /* by an annotation or setting, not by an image */
@@ -105,6 +105,12 @@ struct daemon_set {
 	size_t file;
 };
 
+/* Pods that belong to no workload, such as those of a DaemonSet. Selectors can match them. */
+struct other_pods {
+	struct pod_rules rules;
+	size_t file;
+};
+
 /* A pod of an export. */
 struct running_pod {
 	uint32_t workload;             /* that replaces it elsewhere, or NOT_REPLACED */
@@ -145,6 +151,8 @@ struct manifests {
 	const struct autoscaler *autoscalers;
 	const struct jetstream_config *jetstream_configs;
 	VEC(struct daemon_set) daemon_sets;
+	VEC(struct other_pods) other_pods;
+	struct table other_kinds;      /* from what pods of an export have in common to `other_pods` */
 	VEC(struct running_pod) running;
 	struct table running_kinds;    /* from what pods have in common to their workload */
 	struct table running_names;    /* their namespaces and names */
@@ -171,6 +179,8 @@ struct manifests {
 struct workload *add_workload(const struct resource *r, const char *name,
                               const struct yaml_node *replicas, uint32_t otherwise);
 void add_budget(const struct resource *r, struct budget b);
+/* Adds pods that belong to no workload. `pod`: a pod, a template of pods, or NULL. */
+void add_other_pods(const struct resource *r, const struct yaml_node *pod);
 /* Adds an error at a value of a resource. */
 #define add_resource_error(r, code, node, ...) \
 	diag_error((r)->m->files.at[(r)->file].diags, (code), (node)->pos, __VA_ARGS__)

@@ -414,6 +414,9 @@ static void failed_domains__still_count(void **state)
 	assert_silent(STATEFUL_SET("", "3", "containers: [{image: redis}], " SPREAD), "3x3");
 }
 
+#define APART_FROM(app) "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " \
+	"[{topologyKey: " NODE_KEY ", labelSelector: {matchLabels: {app: " app "}}}]}}"
+
 #define ELASTIC_SET(name, count, pod) "{name: " name ", count: " count ", podTemplate: {spec: {" pod "}}}"
 #define ELASTIC(sets, more) "apiVersion: elasticsearch.k8s.elastic.co/v1\nkind: Elasticsearch\nmetadata: {name: a}\nspec: {version: 9, " \
 	"nodeSets: [" sets "]" more "}\n"
@@ -1179,6 +1182,55 @@ static void failed_domains__count_beside_a_canary(void **state)
 	end_check(&c);
 }
 
+static void selectors__match_pods_without_a_workload(void **state)
+{
+	(void)state;
+	static const char *const others[] = {
+		"{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: a}, spec: {template: {metadata: {labels: {app: a}}}}}",
+		"{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {template: {metadata: {labels: {app: a}}}}}",
+		"{apiVersion: batch/v1, kind: CronJob, metadata: {name: a}, spec: {jobTemplate: {spec: {template: {metadata: "
+		"{labels: {app: a}}}}}}}",
+		"{apiVersion: v1, kind: Pod, metadata: {name: a, labels: {app: a}}}",
+	};
+	static const char selectors[] = STATEFUL_SET("", "3", "containers: [{image: etcd}], " SPREAD ", " APART_FROM("a"))
+		"---\n{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, spec: {minAvailable: 1, "
+		"selector: {matchLabels: {app: a}}}}\n";
+
+	assert_finding(selectors, "3x3", "FL604", "this budget matches no pod");
+	for (size_t i = 0; i < sizeof(others) / sizeof(*others); i++) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		sb_addf(&text, "%s---\n%s\n", selectors, others[i]);
+		assert_silent(sb_text(&text), "3x3");
+	}
+}
+
+static void room__counts_pods_without_a_workload(void **state)
+{
+	(void)state;
+	static const struct { const char *pods; enum failure_level level; enum pod_room room; } all[] = {
+		{POD("x", "x", OWNER("DaemonSet", "x"), "nodeName: b"), FAILURE_OF_ZONE, ROOM_YES},
+		{POD("x", "x", OWNER("DaemonSet", "x"), "nodeName: b, " APART_FROM("web")), FAILURE_OF_ZONE, ROOM_MAYBE},
+		{POD("x", "x", "", "nodeName: b, " APART_FROM("web")), FAILURE_OF_ZONE, ROOM_MAYBE},
+		{POD("x", "x", "", "nodeName: b, " APART_FROM("other")), FAILURE_OF_ZONE, ROOM_YES},
+		{POD("x", "x", "", "nodeName: b") POD("y", "x", OWNER("Job", "y"), "nodeName: a, " APART_FROM("x")),
+		 FAILURE_OF_ZONE, ROOM_MAYBE},
+		{POD("x", "x", "", "containers: [{resources: {requests: {cpu: 1}}}]"), FAILURE_OF_NOTHING, ROOM_YES},
+		{POD("x", "x", "", "containers: [{resources: {requests: {cpu: 9}}}]"), FAILURE_OF_NOTHING, ROOM_NO},
+	};
+
+	for (size_t i = 0; i < sizeof(all) / sizeof(*all); i++) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+		struct checked c;
+
+		sb_addf(&text, "%s%s", ZONE_NODE("a") ZONE_NODE("b") POD("p", "web", OWNER("ReplicaSet", "web"), "nodeName: a"),
+		        all[i].pods);
+		check_running(&c, sb_text(&text));
+		assert_int_equal(worst_room(manifests_room(c.m, 0), all[i].level)->room, all[i].room);
+		end_check(&c);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1222,6 +1274,8 @@ int main(void)
 		cmocka_unit_test(patches__are_no_workloads),
 		cmocka_unit_test(sizes__are_zones_and_nodes),
 		cmocka_unit_test(failed_domains__count_beside_a_canary),
+		cmocka_unit_test(selectors__match_pods_without_a_workload),
+		cmocka_unit_test(room__counts_pods_without_a_workload),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
