@@ -336,6 +336,57 @@ static void a_file_and_itself__differ_in_nothing_if_the_time_is_up(void **state)
 	forget(&new);
 }
 
+static void goals__include_those_of_narrower_levels(void **state)
+{
+	(void)state;
+	static const struct { const char *old, *new; unsigned senses; } all[] = {
+		{"survive: [node]", "survive: [az]", DIFF_BETTER},
+		{"survive: [az, node]", "survive: [az]", 0},
+		{"survive: [2 node]", "survive: [az + node]", DIFF_BETTER},
+		{"survive: [2 node]", "survive: [az]", DIFF_BETTER | DIFF_WORSE},
+		{"survive: [node]", "survive: {writes: [az], reads: [node], data: [node]}", DIFF_BETTER},
+		{"spread: {node: 1}", "spread: {az: 1}", DIFF_BETTER},
+		{"spread: {node: 1}", "spread: {az: 2}", DIFF_BETTER | DIFF_WORSE},
+		{"spread: {az: even}", "spread: {az: 1}", DIFF_BETTER},
+		{"spread: {node: at least 3}", "spread: {az: at least 3}", DIFF_BETTER},
+		{"rpo: 1s", "rpo: 1s, survive: {load: [az]}", DIFF_BETTER},
+		{"survive: {load: [az]}", "survive: {load: {az: 80%}}", DIFF_BETTER},
+		{"survive: {writes: [az], load: none}", "survive: {writes: [az]}", DIFF_BETTER},
+		{"survive: {writes: [az], load: [az]}", "survive: {writes: [az]}", 0},
+	};
+
+	for (size_t i = 0; i < sizeof(all) / sizeof(*all); i++) {
+		struct judged_file files[DIFF_SIDES];
+
+		for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+			CLEANUP(sb_release) struct strbuf text = {0};
+
+			sb_addf(&text, HEAD "  s: {%s, replicas: [a1, b1, c1]}\ndomains: {a1: {load: 10%%}, b1: {load: 10%%}, "
+			        "c1: {load: 10%%}}\n", side == DIFF_OLD ? all[i].old : all[i].new);
+			evaluate_text(&files[side], sb_text(&text));
+			diag_release(&files[side].found); /* only the requirements count */
+		}
+		if ((senses_of(&files[DIFF_OLD], &files[DIFF_NEW]) & ~(unsigned)DIFF_CHANGED) != all[i].senses ||
+		    (senses_of(&files[DIFF_NEW], &files[DIFF_OLD]) & ~(unsigned)DIFF_CHANGED) != swapped(all[i].senses))
+			fail_msg("from %s to %s", all[i].old, all[i].new);
+		forget(&files[DIFF_OLD]);
+		forget(&files[DIFF_NEW]);
+	}
+}
+
+static void custom_rules__are_requirements(void **state)
+{
+	(void)state;
+#define WITH_RULE(name, severity, sql) \
+	HEAD "  s: {replicas: [a1, b1, c1]}\nrules: {" name ": {severity: " severity ", sql: " sql "}}\n"
+	static const char rule[] = WITH_RULE("a", "error", "SELECT 1");
+
+	assert_senses(rule, HEAD "  s: {replicas: [a1, b1, c1]}\n", DIFF_CHANGED | DIFF_WORSE);
+	assert_senses(rule, WITH_RULE("a", "warning", "SELECT 1"), DIFF_CHANGED | DIFF_WORSE);
+	assert_senses(rule, WITH_RULE("a", "error", "SELECT 2"), DIFF_CHANGED);
+	assert_senses(rule, WITH_RULE("b", "error", "SELECT 1"), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -349,6 +400,8 @@ int main(void)
 		cmocka_unit_test(goals__are_looser_when_less_is_asked_for),
 		cmocka_unit_test(more_of_the_same__is_not_worse),
 		cmocka_unit_test(a_shard_that_got_weak__is_worse_where_another_was),
+		cmocka_unit_test(goals__include_those_of_narrower_levels),
+		cmocka_unit_test(custom_rules__are_requirements),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "load/settings.h"
+#include "model/names.h"
 #include "report/diff/diff_p.h"
 #include "words/result_words.h"
 
@@ -16,33 +17,50 @@ static const char *service_name(const struct diff *d, uint32_t new)
 	return name_in(m, m->services[new].name);
 }
 
+static const struct service *service_of(const struct diff *d, const uint32_t services[DIFF_SIDES],
+                                        enum diff_side side)
+{
+	return &diff_model(d, side)->services[services[side]];
+}
+
+/* Returns whether each domain of the level `inner` is inside one of `outer`, or is the same. */
+static bool level_covers(const struct diff *d, const char *outer, const char *inner)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		uint32_t a = level_named(diff_model(d, side), outer, strlen(outer));
+		uint32_t b = level_named(diff_model(d, side), inner, strlen(inner));
+
+		if (a && b)
+			return a <= b;
+	}
+	return !strcmp(outer, inner);
+}
+
 /* ---- survive ---- */
 
-/* Returns how many domains of a level fail in a step. */
-static uint64_t count_failures(const struct model *m, const struct survive_step *step,
-                               const char *level)
+/* Returns how many domains of a level, or of wider ones, fail in a step. */
+static uint64_t count_failures(const struct diff *d, const struct model *m,
+                               const struct survive_step *step, const char *level)
 {
 	uint64_t n = 0;
 
 	for (uint32_t i = 0; i < step->nterms; i++)
-		if (!strcmp(level_label(m, step->terms[i].level), level))
+		if (level_covers(d, level_label(m, step->terms[i].level), level))
 			n += step->terms[i].count;
 	return n;
 }
 
-/* Returns whether a service that meets `more` also meets `less`. */
-static bool requirement_includes(const struct model *of_more, const struct survive_goal *more,
-                                 const struct model *of_less, const struct survive_goal *less)
+/* Returns whether the failures of `more` include those of `less`, as a zone includes its nodes. */
+static bool requirement_includes(const struct diff *d, const struct model *of_more,
+                                 const struct survive_goal *more, const struct model *of_less,
+                                 const struct survive_goal *less)
 {
-	for (enum target t = 0; t < TARGETS; t++)
-		if (less->targets[t] && !more->targets[t])
-			return false;
 	for (uint32_t i = 0; i < less->nsteps && more->nsteps == less->nsteps; i++)
 		for (uint32_t k = 0; k < less->steps[i].nterms; k++) {
 			const char *level = level_label(of_less, less->steps[i].terms[k].level);
 
-			if (count_failures(of_more, &more->steps[i], level) <
-			    count_failures(of_less, &less->steps[i], level))
+			if (count_failures(d, of_more, &more->steps[i], level) <
+			    count_failures(d, of_less, &less->steps[i], level))
 				return false;
 		}
 	return more->nsteps == less->nsteps && more->min_replicas <= less->min_replicas;
@@ -70,22 +88,24 @@ static void compare_survive(struct diff *d, const uint32_t services[DIFF_SIDES],
                             enum diff_side side)
 {
 	enum diff_side other = side == DIFF_OLD ? DIFF_NEW : DIFF_OLD;
-	const struct service *here = &diff_model(d, side)->services[services[side]],
-	                     *there = &diff_model(d, other)->services[services[other]];
+	const struct service *here = service_of(d, services, side);
+	const struct service *there = service_of(d, services, other);
 
 	for (uint32_t i = 0; i < here->nsurvive; i++) {
 		struct setting_change c = {
 			.service = service_name(d, services[DIFF_NEW]), .what = "survive",
 			.is_one_of_several = true, .sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
 		};
-		bool included = false;
+		struct survive_goal left = here->survive[i]; /* with the targets that aren't included */
 
-		for (uint32_t k = 0; k < there->nsurvive && !included; k++)
-			included = requirement_includes(diff_model(d, other), &there->survive[k],
-			                                diff_model(d, side), &here->survive[i]);
-		if (included)
+		ARRAY_EACH(more, there->survive, there->nsurvive)
+			if (requirement_includes(d, diff_model(d, other), more, diff_model(d, side), &left))
+				for (enum target t = 0; t < TARGETS; t++)
+					left.targets[t] &= !more->targets[t];
+		if (!left.targets[TARGET_WRITES] && !left.targets[TARGET_READS] &&
+		    !left.targets[TARGET_DATA])
 			continue;
-		c.at[side] = survive_words(d, &here->survive[i]);
+		c.at[side] = survive_words(d, &left);
 		vec_push(&d->goals, c);
 	}
 }
@@ -96,7 +116,7 @@ static const struct spread_goal *same_spread(const struct diff *d, enum diff_sid
                                              const uint32_t services[DIFF_SIDES],
                                              const struct spread_goal *goal, enum diff_side of)
 {
-	const struct service *s = &diff_model(d, side)->services[services[side]];
+	const struct service *s = service_of(d, services, side);
 	const char *level = level_label(diff_model(d, of), goal->level);
 
 	for (uint32_t i = 0; i < s->nspread; i++)
@@ -116,26 +136,121 @@ static const char *spread_words(struct diff *d, const struct spread_goal *goal)
 	                    (unsigned)goal->count);
 }
 
+/* Returns whether a service that meets `more`, of this side, also meets `less`, of the other. */
+static bool spread_includes(const struct diff *d, enum diff_side side,
+                            const struct spread_goal *more, const struct spread_goal *less)
+{
+	if (!level_covers(d, level_label(diff_model(d, side), more->level),
+	                  level_label(diff_model(d, !side), less->level)))
+		return false;
+	if (less->kind == SPREAD_EVEN)
+		return more->kind == SPREAD_AT_MOST && more->count == 1;
+	return more->kind == less->kind &&
+	       (less->kind == SPREAD_AT_MOST ? more->count <= less->count : more->count >= less->count);
+}
+
+/* Adds requirements of one side that no requirement of the other side includes. */
 static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], enum diff_side side)
 {
 	enum diff_side other = side == DIFF_OLD ? DIFF_NEW : DIFF_OLD;
-	const struct service *s = &diff_model(d, side)->services[services[side]];
+	const struct service *here = service_of(d, services, side);
+	const struct service *there = service_of(d, services, other);
 
-	ARRAY_EACH(goal, s->spread, s->nspread) {
+	ARRAY_EACH(goal, here->spread, here->nspread) {
 		const struct spread_goal *match = same_spread(d, other, services, goal, side);
-		struct setting_change c = {.service = service_name(d, services[DIFF_NEW])};
+		struct setting_change c = {
+			.service = service_name(d, services[DIFF_NEW]),
+			.sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
+		};
+		bool included = match && match->count == goal->count;
 
-		if (match && (side == DIFF_NEW || match->count == goal->count))
-			continue; /* added when the other side was compared */
-		c.sense = !match ? (side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER) :
-		                   sense_of_more(goal->count, match->count,
-		                                 goal->kind == SPREAD_AT_MOST ? DIFF_WORSE : DIFF_BETTER);
+		ARRAY_EACH(more, there->spread, there->nspread)
+			included |= spread_includes(d, other, more, goal);
+		if (included)
+			continue;
 		c.what = arena_printf(&d->arena, "spread over %s",
 		                      level_label(diff_model(d, side), goal->level));
 		c.at[side] = spread_words(d, goal);
 		c.at[other] = spread_words(d, match);
 		vec_push(&d->goals, c);
 	}
+}
+
+/* ---- load ---- */
+
+/* Adds limits of one side that the other side lacks, unless both are those of `survive`. */
+static void compare_load(struct diff *d, const uint32_t services[DIFF_SIDES], enum diff_side side)
+{
+	enum diff_side other = side == DIFF_OLD ? DIFF_NEW : DIFF_OLD;
+	const struct service *here = service_of(d, services, side);
+	const struct service *there = service_of(d, services, other);
+
+	if (!diff_model(d, side)->knows_load ||
+	    (!here->load_goals_pos.line && !there->load_goals_pos.line))
+		return;
+	ARRAY_EACH(goal, here->load_goals, here->nload_goals) {
+		const char *level = level_label(diff_model(d, side), goal->level);
+		struct setting_change c = {
+			.service = service_name(d, services[DIFF_NEW]), .what = "survive",
+			.is_one_of_several = true, .sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
+		};
+		bool included = false;
+
+		ARRAY_EACH(more, there->load_goals, there->nload_goals)
+			included |= diff_model(d, other)->knows_load && more->most <= goal->most &&
+			            level_covers(d, level_label(diff_model(d, other), more->level), level);
+		if (included)
+			continue;
+		c.at[side] = arena_printf(&d->arena, "%s with a load of at most %g %%", level,
+		                          100 * goal->most);
+		vec_push(&d->goals, c);
+	}
+}
+
+/* ---- custom rules ---- */
+
+/* Returns the rule with the same name, or else with the same query, or NULL. */
+static const struct custom_rule *same_rule(const struct model *m, const struct custom_rule *rule)
+{
+	const struct custom_rule *renamed = NULL;
+
+	ARRAY_EACH(r, m->rules, m->nrules) {
+		if (!strcmp(r->name, rule->name))
+			return r;
+		renamed = strcmp(r->sql, rule->sql) ? renamed : r;
+	}
+	return renamed;
+}
+
+/* Adds the change of a rule. One of both can be NULL. A rule for notes requires nothing. */
+static void add_rule_change(struct diff *d, const struct custom_rule *old,
+                            const struct custom_rule *new)
+{
+	struct setting_change c = {
+		.service = "", .what = arena_printf(&d->arena, "rule %s", (new ? new : old)->name),
+		.at = {old ? severity_name(old->severity) : NULL,
+		       new ? severity_name(new->severity) : NULL},
+		.sense = sense_of_more(old ? old->severity : SEVERITY_NOTE,
+		                       new ? new->severity : SEVERITY_NOTE, DIFF_BETTER),
+	};
+
+	if (c.sense)
+		vec_push(&d->goals, c);
+	if (old && new && strcmp(old->sql, new->sql) != 0)
+		vec_push(&d->parameters, (struct setting_change){
+			.service = "", .what = c.what, .at = {NULL, "query changed"},
+		});
+}
+
+static void compare_rules(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	ARRAY_EACH(rule, old->rules, old->nrules)
+		add_rule_change(d, rule, same_rule(new, rule));
+	ARRAY_EACH(rule, new->rules, new->nrules)
+		if (!same_rule(old, rule))
+			add_rule_change(d, NULL, rule);
 }
 
 /* ---- rpo and rto ---- */
@@ -375,6 +490,7 @@ void diff_find_setting_changes(struct diff *d)
 		for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 			compare_survive(d, services, side);
 			compare_spread(d, services, side);
+			compare_load(d, services, side);
 		}
 		compare_times(d, s, "rpo", &old->rpo, &new->rpo);
 		compare_times(d, s, "rto", &old->rto, &new->rto);
@@ -382,6 +498,7 @@ void diff_find_setting_changes(struct diff *d)
 		compare_systems(d, services);
 	}
 	compare_shared(d);
+	compare_rules(d);
 	for (size_t i = 0; i < d->goals.len; i++)
 		d->senses |= d->goals.at[i].sense;
 	if (d->parameters.len)
