@@ -58,7 +58,8 @@ unsigned diff_senses(const struct diff *d);
 typedef VEC(const struct diag *) diag_pointers;
 /*
  * Adds the findings of the new file that the old one doesn't have, in their order. They are
- * borrowed. A finding isn't new if only the domains of its example differ. Needs no analysis.
+ * borrowed. A finding isn't new if only the domains of its example differ, or if it is less severe
+ * now. Needs no analysis.
  */
 void diff_new_findings(const struct diff_file files[DIFF_SIDES], diag_pointers *ret);
 

@@ -135,6 +135,31 @@ static void a_clone_with_one_commit__explains_how_to_get_more(void **state)
 	"program=$1\n" \
 	"git init -q repo; cd repo; mkdir in; good p.yaml; good in/p.yaml; git add .; git commit -q -m first\n"
 
+/*
+ * More shell functions: `workload KIND NAME REPLICAS IMAGE` prints a manifest, `spread NAME` a rule
+ * to append to it, and `budget NAME MOST` a budget. `run STATUS WORDS` expects an exit status.
+ */
+#define MANIFESTS PLACEMENTS \
+	"workload() {\n" \
+	"	printf 'apiVersion: apps/v1\\nkind: %s\\nmetadata:\\n  name: %s\\nspec:\\n  replicas: %s\\n' $1 $2 $3\n" \
+	"	printf '  selector: {matchLabels: {app: %s}}\\n  template:\\n    metadata: {labels: {app: %s}}\\n' $2 $2\n" \
+	"	printf '    spec:\\n      containers: [{image: %s}]\\n' $4\n" \
+	"}\n" \
+	"spread() {\n" \
+	"	printf '      topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, '\n" \
+	"	printf 'whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: %s}}}]\\n' $1\n" \
+	"}\n" \
+	"budget() {\n" \
+	"	printf -- '---\\napiVersion: policy/v1\\nkind: PodDisruptionBudget\\nmetadata: {name: %s}\\n' $1\n" \
+	"	printf 'spec: {maxUnavailable: %s, selector: {matchLabels: {app: %s}}}\\n' $2 $1\n" \
+	"}\n" \
+	"run() {\n" \
+	"	wanted=$1; shift; status=0; \"$program\" \"$@\" >\"$out\" 2>&1 || status=$?\n" \
+	"	[ $status = $wanted ] || { echo \"$*: exit status $status, not $wanted\"; cat \"$out\"; exit 1; }\n" \
+	"}\n" \
+	"says() { grep -q -- \"$1\" \"$out\" || { echo \"not '$1', but:\"; cat \"$out\"; exit 1; }; }\n" \
+	"commit() { git add .; git commit -q -m next; }\n"
+
 static void a_worse_file__is_refused_from_any_directory(void **state)
 {
 	(void)state;
@@ -268,6 +293,18 @@ static void equal_findings_in_two_repositories__are_both_reported(void **state)
 		"\"$1\" check a b >out || true; grep -q '^a/p.yaml:.*error' out; grep -q '^b/p.yaml:.*error' out\n");
 }
 
+static void a_warning_that_became_an_error__is_new(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"workload Deployment web 3 nginx >w.yaml; echo 'rules: {a: {severity: warning, sql: SELECT 1}}' >>p.yaml\n"
+		"commit; sed -i.old 's/warning/error/' p.yaml; worse p.yaml\n"
+		"sed -i.old 's|^metadata:|&\\n  annotations: {faultline/survive: zone}|' w.yaml\n"
+		"run 1 check --new-only HEAD w.yaml; says FL601\n"
+		"commit; mv p.yaml.old p.yaml; mv w.yaml.old w.yaml\n"
+		"run 0 check --new-only HEAD --fail-on warning p.yaml w.yaml\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -287,6 +324,7 @@ int main(void)
 		cmocka_unit_test(a_file_that_is_no_placement_any_more__is_refused),
 		cmocka_unit_test(the_index__can_be_compared_with),
 		cmocka_unit_test(equal_findings_in_two_repositories__are_both_reported),
+		cmocka_unit_test(a_warning_that_became_an_error__is_new),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

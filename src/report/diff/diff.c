@@ -436,9 +436,9 @@ static void diff_find_failures(struct diff *d)
 /*
  * What must be equal for two findings to count as the same. First everything with the domains of
  * the example, then the text before the domains, which names the requirement, and then only the
- * code, service, shard and rule.
+ * code, service, shard and rule. The severity must be equal, except in the last comparison.
  */
-enum key_detail { KEY_WITH_DOMAINS, KEY_WITH_GOAL, KEY_ALONE };
+enum key_detail { KEY_WITH_DOMAINS, KEY_WITH_GOAL, KEY_ALONE, KEY_OF_ANY_SEVERITY };
 
 struct keyed_finding {
 	const char *key;
@@ -509,6 +509,8 @@ static const char *make_finding_key(struct arena *a, const struct diff *d, enum 
 
 	for (size_t i = 0; i < COUNT_OF(parts); i++)
 		sb_addf(&sb, "%s\n", parts[i] ? parts[i] : "");
+	if (detail != KEY_OF_ANY_SEVERITY)
+		sb_addf(&sb, "%s\n", severity_name(f->severity));
 	for (size_t i = 0; f->domains && f->domains[i] && detail == KEY_WITH_DOMAINS; i++)
 		add_domain(&sb, d, side, f->domains[i]);
 	if (detail == KEY_WITH_GOAL)
@@ -524,11 +526,9 @@ static int compare_keys(const void *a, const void *b)
 	                order_by(ORDER(x->side, y->side), ORDER(x->diag, y->diag)));
 }
 
-/* Keeps only findings without a counterpart in the other file. */
+/* Keeps only findings without a counterpart in the other file that is at least as severe. */
 static void keep_unmatched(keyed_list *all)
 {
-	size_t kept = 0;
-
 	vec_sort(all, compare_keys);
 	for (size_t first = 0, end; first < all->len; first = end) {
 		size_t middle = first;
@@ -536,12 +536,15 @@ static void keep_unmatched(keyed_list *all)
 		for (end = first; end < all->len && !strcmp(all->at[end].key, all->at[first].key); end++)
 			middle += all->at[end].side == DIFF_OLD;
 		size_t common = middle - first < end - middle ? middle - first : end - middle;
-		for (size_t i = first + common; i < middle; i++)
-			all->at[kept++] = all->at[i];
-		for (size_t i = middle + common; i < end; i++)
-			all->at[kept++] = all->at[i];
+		for (size_t i = 0; i < common; i++) {
+			struct keyed_finding *old = &all->at[first + i], *new = &all->at[middle + i];
+			int order = ORDER(old->diag->severity, new->diag->severity);
+
+			old->key = order > 0 ? old->key : NULL;
+			new->key = order < 0 ? new->key : NULL;
+		}
 	}
-	all->len = kept;
+	VEC_KEEP(f, all, f->key);
 }
 
 static bool same_text(const char *a, const char *b)
@@ -584,7 +587,7 @@ static void diff_find_findings(struct diff *d)
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		VEC_EACH(f, &d->files[side].findings->all)
 			vec_push(&only, (struct keyed_finding){.diag = f, .side = side});
-	for (enum key_detail detail = KEY_WITH_DOMAINS; detail <= KEY_ALONE; detail++) {
+	for (enum key_detail detail = KEY_WITH_DOMAINS; detail <= KEY_OF_ANY_SEVERITY; detail++) {
 		VEC_EACH(f, &only)
 			f->key = make_finding_key(&keys, d, f->side, f->diag, detail);
 		keep_unmatched(&only);
