@@ -14,7 +14,7 @@ static void apply_settings(const struct manifests *m, struct workload *w)
 	for (size_t i = 0; all && i < all->len; i++) {
 		const struct workload_setting *s = &all->at[i];
 
-		if (!glob_matches(s->pattern, sb_text(&name)))
+		if (!glob_matches(s->pattern, strchr(s->pattern, '/') ? sb_text(&name) : w->result.name))
 			continue;
 		if (s->system) {
 			w->result.system = s->system;

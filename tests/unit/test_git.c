@@ -305,6 +305,17 @@ static void a_warning_that_became_an_error__is_new(void **state)
 		"run 0 check --new-only HEAD --fail-on warning p.yaml w.yaml\n");
 }
 
+static void a_pattern_for_names__matches_no_namespace(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"workload StatefulSet db 3 db | sed 's/^metadata:/&\\n  namespace: ledger/' >db.yaml\n"
+		"echo 'workloads: {ledger: {survive: none}}' >.faultline.yaml; run 1 check db.yaml\n"
+		"for pattern in 'ledger/*' ledger/db 'd*'; do\n"
+		"	echo \"workloads: {'$pattern': {survive: none}}\" >.faultline.yaml; run 0 check db.yaml\n"
+		"done\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -325,6 +336,7 @@ int main(void)
 		cmocka_unit_test(the_index__can_be_compared_with),
 		cmocka_unit_test(equal_findings_in_two_repositories__are_both_reported),
 		cmocka_unit_test(a_warning_that_became_an_error__is_new),
+		cmocka_unit_test(a_pattern_for_names__matches_no_namespace),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
