@@ -44,6 +44,11 @@ struct workload_setting {
 };
 typedef VEC(struct workload_setting) workload_setting_list;
 
+/* What is known about a file from other files. */
+struct manifest_settings {
+	const workload_setting_list *workloads; /* later ones override earlier ones; or NULL */
+};
+
 /*
  * How many of `replicas` members a system needs to accept writes. Returns false if it is unknown.
  */
@@ -51,7 +56,7 @@ typedef bool members_needed_fn(const char *system, uint32_t replicas, uint32_t *
 
 struct manifest_options {
 	members_needed_fn *members_needed; /* for systems that an annotation or setting names */
-	const workload_setting_list *settings; /* or NULL */
+	const struct manifest_settings *files; /* in the order of manifests_add; or NULL */
 	const char *survive;               /* for all workloads; or NULL */
 	struct watch *watch;               /* or NULL */
 	/*

@@ -35,6 +35,7 @@ struct settings_file {
 	size_t bytes;                   /* size of this file and all further up */
 	int format, fail_on;            /* index of the word, or -1 if not set */
 	policy policy;                  /* rules of this file, followed by those further up */
+	workload_setting_list workloads; /* those further up, followed by those of this file */
 	bool reported;                      /* the errors were reported; set by the caller */
 };
 
@@ -58,6 +59,8 @@ struct settings_file *settings_for_all(struct repository_settings *s, const char
 const struct settings_file *settings_of_format(const struct settings_file *f);
 const struct settings_file *settings_of_fail_on(const struct settings_file *f);
 const struct settings_file *settings_of_nodes(const struct settings_file *f);
+/* Returns what applies to a Kubernetes manifest with these nearest settings, which can be NULL. */
+struct manifest_settings settings_of_manifest(const struct settings_file *f);
 /* Returns the pattern that excludes this real path, with its file in `ret_who`, or NULL. */
 const struct setting *settings_exclude(const struct settings_file *f, const char *path,
                                             const struct settings_file **ret_who);
@@ -169,9 +172,14 @@ void check_degraded(struct analysis *healthy, struct analysis *degraded,
 
 /* ---- check_manifests.c ---- */
 
-/* Kubernetes manifests of a run. They are read and checked together, and reported file by file. */
+/*
+ * Kubernetes manifests of a run. Those with the same nodes are read and checked together. They are
+ * reported file by file.
+ */
 struct checked_manifest {
 	const char *path;
+	const struct settings_file *nearest; /* or NULL */
+	bool has_group;   /* private */
 	bool is_template; /* of a chart, and so no YAML; nobody named it */
 	struct source source;
 	struct diag_list diags;
@@ -183,19 +191,18 @@ struct manifest_check {
 	const struct invocation *in;
 	struct watch *watch;
 	VEC(struct checked_manifest *) files;
-	struct manifest_nodes nodes;
-	workload_setting_list settings;
-	struct manifests *all;
+	VEC(struct manifest_group *) groups; /* private */
 	struct arena arena;
 };
 
 /* Reads a file. Returns EXIT_IO after a message if that fails. */
-int manifest_check_add(struct manifest_check *m, const char *path, bool named_by_user);
+int manifest_check_add(struct manifest_check *m, const char *path,
+                       const struct settings_file *nearest, bool named_by_user);
 /*
- * Checks all files that were added. `settings` are those that the files have in common, or NULL.
- * With --new-only, known findings are removed. Returns EXIT_OK, or a status after a message.
+ * Checks all files that were added. With --new-only, known findings are removed. Returns EXIT_OK,
+ * or a status after a message.
  */
-int manifest_check_run(struct manifest_check *m, const struct settings_file *settings);
+int manifest_check_run(struct manifest_check *m);
 /* The file of that path, or NULL if it is no manifest. */
 struct checked_manifest *manifest_check_find(const struct manifest_check *m, const char *path);
 void manifest_check_end(struct manifest_check *m);

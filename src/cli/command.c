@@ -8,7 +8,6 @@ const char *const format_words[] = {"text", "json", NULL};
 const char *const table_format_words[] = {"text", "json", "csv", NULL};
 const char *const colour_words[] = {"auto", "always", "never", NULL};
 const char *const target_words[] = {"writes", "reads", "data", NULL};
-const char *const fail_words[] = {"error", "warning", "note", "never", NULL};
 const char *const outage_words[] = {"outage", "loss", "never", NULL};
 
 const struct command *command_named(const struct command *const *all, const char *name)

@@ -3,6 +3,7 @@
 
 #include <unistd.h>
 
+#include "cli/cli_check_p.h"
 #include "cli/pipes_p.h"
 #include "report/diagnostics.h"
 
@@ -50,10 +51,11 @@ static bool is_below(const char *path)
 	return true;
 }
 
-int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in, const char *setting,
-                        const char *folder)
+int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
+                        const struct settings_file *nearest)
 {
-	const char *nodes = in->set.nodes ? in->set.nodes : setting;
+	const struct settings_file *f = settings_of_nodes(nearest);
+	const char *nodes = in->set.nodes ? in->set.nodes : f ? f->parsed.nodes.text : NULL;
 	static const char option[] = "'nodes' in " SETTINGS_NAME;
 	CLEANUP(sb_release) struct strbuf path = {0};
 
@@ -65,8 +67,18 @@ int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in, c
 		return read_nodes_file(n, in, "--nodes", nodes, nodes);
 	if (!is_below(nodes))
 		return report_argument_error("%s must name a file below its directory", option);
-	sb_addf(&path, "%s/%s", folder, nodes);
+	sb_addf(&path, "%s/%s", f->folder, nodes);
 	return read_nodes_file(n, in, option, nodes, sb_text(&path));
+}
+
+bool have_same_nodes(const struct invocation *in, const struct settings_file *a,
+                     const struct settings_file *b)
+{
+	const struct settings_file *x = settings_of_nodes(a), *y = settings_of_nodes(b);
+	const char *nodes = x ? x->parsed.nodes.text : USUAL_NODES;
+
+	return in->set.nodes || x == y ||
+	       (is_size(nodes) && !strcmp(nodes, y ? y->parsed.nodes.text : USUAL_NODES));
 }
 
 void manifest_nodes_release(struct manifest_nodes *n)
@@ -81,14 +93,29 @@ bool is_file_of_nodes(const char *nodes)
 	return nodes && !is_size(nodes);
 }
 
-int place_manifests(const struct invocation *in, struct source *sources, size_t n,
+int place_manifests(const struct invocation *in, const char *path, struct source *sources, size_t n,
                     struct source *ret, struct imported *ret_imported)
 {
-	CLEANUP(manifest_nodes_release) struct manifest_nodes nodes;
-	int status = manifest_nodes_read(&nodes, in, NULL, NULL);
+	CLEANUP(repository_settings_release) struct repository_settings settings = {0};
+	CLEANUP(manifest_nodes_release) struct manifest_nodes nodes = {0};
+	CLEANUP(free_pointer) struct manifest_settings *files = xcalloc(n, sizeof(*files));
+	const struct manifest_options set = {.files = files, .survive = in->set.survive};
+	const struct settings_file *first = settings_for(&settings, path ? path : sources->name);
+	int status = EXIT_OK;
 
+	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
+		const char *name = path ? path : sources[i].name;
+		const struct settings_file *nearest = settings_for(&settings, name);
+
+		files[i] = settings_of_manifest(nearest);
+		if (!have_same_nodes(in, first, nearest))
+			status = report_argument_error("'%s' and '%s' have different 'nodes' in " SETTINGS_NAME
+			                               "; to use them together, add --nodes", sources->name, name);
+	}
+	if (status == EXIT_OK)
+		status = manifest_nodes_read(&nodes, in, first);
 	if (status == EXIT_OK) {
-		if (!manifests_to_placement(nodes.cluster, in->set.nodes, in->set.survive, sources, n, ret,
+		if (!manifests_to_placement(nodes.cluster, in->set.nodes, set, sources, n, ret,
 		                            ret_imported))
 			status = EXIT_FINDINGS;
 	} else {

@@ -1,8 +1,8 @@
 /*
- * manifest_nodes - the nodes for Kubernetes manifests that a command line names.
+ * manifest_nodes - the nodes for Kubernetes manifests that a command line or the settings name.
  *
- * `check` reads all manifests of a run as one set. Other commands get a placement file with the
- * worst placement that the manifests permit.
+ * `check` reads manifests with the same nodes as a set. Other commands get a placement file with
+ * the worst placement that the manifests permit.
  */
 #ifndef CLI_MANIFEST_NODES_P_H
 #define CLI_MANIFEST_NODES_P_H
@@ -23,21 +23,27 @@ struct manifest_nodes {
 	struct diag_list diags;
 };
 
+struct settings_file;
+
 /*
- * Reads the nodes that --nodes sets, or else `setting`, or else assumes 3x3. A file in `setting` is
- * relative to `folder`. Returns EXIT_OK, or a status after a message.
+ * Reads the nodes that --nodes sets, or else the settings from `nearest` on, which can be NULL, or
+ * else assumes 3x3. Returns EXIT_OK, or a status after a message.
  */
-int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in, const char *setting,
-                        const char *folder);
+int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
+                        const struct settings_file *nearest);
+/* Whether that function reads the same nodes with both settings. */
+bool have_same_nodes(const struct invocation *in, const struct settings_file *a,
+                     const struct settings_file *b);
 void manifest_nodes_release(struct manifest_nodes *n);
 /* Whether --nodes names a file, and not a size such as 3x3. `nodes` can be NULL. */
 bool is_file_of_nodes(const char *nodes);
 
 /*
- * Makes a placement of manifests with the nodes of --nodes: see manifests_to_placement. Returns
- * EXIT_OK, EXIT_FINDINGS with errors in `ret_imported`, or a status after a message.
+ * Makes a placement of manifests with their nodes and settings: see manifests_to_placement. `path`
+ * is the file of which they are a version in git, or NULL. Returns EXIT_OK, EXIT_FINDINGS with
+ * errors in `ret_imported`, or a status after a message.
  */
-int place_manifests(const struct invocation *in, struct source *sources, size_t n,
+int place_manifests(const struct invocation *in, const char *path, struct source *sources, size_t n,
                     struct source *ret, struct imported *ret_imported);
 
 #endif

@@ -7,6 +7,7 @@
 
 /* ---- parsing values ---- */
 
+const char *const fail_words[] = {"error", "warning", "note", "never", NULL};
 /* What workloads of Kubernetes can be required to survive. */
 static const char *const failure_words[] = {"zone", "node", "none", NULL};
 
@@ -176,6 +177,11 @@ static struct settings_file *read_settings_in(struct repository_settings *s, con
 		r.distance++;
 		vec_push(&kept->policy, r);
 	}
+	for (size_t i = 0; parent && i < parent->workloads.len; i++)
+		vec_push(&kept->workloads, parent->workloads.at[i]);
+	VEC_EACH(w, &kept->parsed.workloads)
+		vec_push(&kept->workloads,
+		         (struct workload_setting){w->pattern, w->system.text, w->survive.text});
 	vec_push(&s->files, kept);
 	return kept;
 }
@@ -263,6 +269,11 @@ const struct settings_file *settings_of_nodes(const struct settings_file *f)
 	return f;
 }
 
+struct manifest_settings settings_of_manifest(const struct settings_file *f)
+{
+	return (struct manifest_settings){.workloads = f ? &f->workloads : NULL};
+}
+
 const struct setting *settings_exclude(const struct settings_file *f, const char *path,
                                             const struct settings_file **ret_who)
 {
@@ -305,6 +316,7 @@ void repository_settings_release(struct repository_settings *s)
 		diag_release(&f->diags);
 		parsed_settings_release(&f->parsed);
 		vec_free(&f->policy);
+		vec_free(&f->workloads);
 	}
 	vec_free(&s->files);
 	vec_free(&s->folders);

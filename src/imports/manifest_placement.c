@@ -88,15 +88,14 @@ static bool write_placement(const struct manifests *m, const char *nodes, struct
 	return any;
 }
 
-bool manifests_to_placement(const struct cluster *cluster, const char *nodes, const char *survive,
-                            struct source *sources, size_t n, struct source *ret,
-                            struct imported *ret_imported)
+bool manifests_to_placement(const struct cluster *cluster, const char *nodes,
+                            struct manifest_options set, struct source *sources, size_t n,
+                            struct source *ret, struct imported *ret_imported)
 {
 	struct diag_list *diags = &ret_imported->diags;
-	struct manifests *m = manifests_new(cluster, &(struct manifest_options){
-		.members_needed = members_needed, .survive = survive,
-	});
 
+	set.members_needed = members_needed;
+	struct manifests *m = manifests_new(cluster, &set);
 	*ret_imported = (struct imported){.any = true};
 	source_from_text(ret, sources[0].name, "", 0);
 	for (size_t i = 0; i < n; i++) {

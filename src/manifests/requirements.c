@@ -7,7 +7,7 @@
 
 static void apply_settings(const struct manifests *m, struct workload *w)
 {
-	const workload_setting_list *all = m->set.settings;
+	const workload_setting_list *all = m->set.files ? m->set.files[w->result.file].workloads : NULL;
 	CLEANUP(sb_release) struct strbuf name = {0};
 
 	sb_addf(&name, "%s/%s", w->result.space, w->result.name);

@@ -316,6 +316,25 @@ static void a_pattern_for_names__matches_no_namespace(void **state)
 		"done\n");
 }
 
+static void manifests__have_their_nearest_settings(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"mkdir prod web dev; { workload StatefulSet ledger 4 ledger; spread ledger; } >prod/l.yaml\n"
+		"workload Deployment web 1 nginx >web/w.yaml; workload StatefulSet etcd 3 etcd >dev/e.yaml\n"
+		"echo 'workloads: {ledger: {system: raft}}' >prod/.faultline.yaml; echo 'nodes: 1x1' >dev/.faultline.yaml\n"
+		"run 1 check --nodes 3x3 prod web; says \"FL601. 'ledger'\"\n"
+		"run 0 check --nodes 3x3 --no-settings prod web\n"
+		"run 0 check dev/e.yaml web/w.yaml; run 1 check --nodes 3x3 dev/e.yaml web/w.yaml\n"
+		"run 0 import prod/l.yaml; says 'system: raft'\n"
+		"run 0 import dev/e.yaml; says 'replicas: .node-1-1, node-1-1, node-1-1'; [ -z \"$(grep zone-2 \"$out\")\" ]\n"
+		"run 2 import dev/e.yaml web/w.yaml; says \"different 'nodes'\"\n"
+		/* the same nodes in two files are one cluster */
+		"budget ledger 2 >web/b.yaml; echo 'nodes: 3x3' | tee web/.faultline.yaml >>prod/.faultline.yaml\n"
+		"run 1 check .; says FL602\n"
+		"commit; workload Deployment new 1 nginx >prod/a.yaml; run 0 check --new-only HEAD .\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -337,6 +356,7 @@ int main(void)
 		cmocka_unit_test(equal_findings_in_two_repositories__are_both_reported),
 		cmocka_unit_test(a_warning_that_became_an_error__is_new),
 		cmocka_unit_test(a_pattern_for_names__matches_no_namespace),
+		cmocka_unit_test(manifests__have_their_nearest_settings),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

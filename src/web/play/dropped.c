@@ -206,7 +206,8 @@ static bool import_manifests(struct json *answer)
 
 	for (size_t k = 0; k < dropped.len; k++)
 		sources[k] = source_of(&dropped.at[k]);
-	bool ok = manifests_to_placement(nodes, NULL, NULL, sources, dropped.len, &made, &i);
+	bool ok = manifests_to_placement(nodes, NULL, (struct manifest_options){0}, sources,
+	                                 dropped.len, &made, &i);
 	if (ok)
 		sb_addn(&opened, made.text, made.len);
 	add_findings(answer, &made, &i.diags);
