@@ -47,6 +47,7 @@ typedef VEC(struct workload_setting) workload_setting_list;
 /* What is known about a file from other files. */
 struct manifest_settings {
 	const workload_setting_list *workloads; /* later ones override earlier ones; or NULL */
+	bool is_patch;                          /* for Kustomize, so that its resources are skipped */
 };
 
 /*
@@ -151,6 +152,8 @@ const struct src_pos *manifests_positions(const struct manifests *m, size_t *ret
  * with any others, but for exports of nodes and pods.
  */
 bool is_manifest(const struct source *source, bool any_kind);
+/* Whether a kustomization lists a file as a patch. `path` is relative to its directory. */
+bool lists_patch(const struct source *kustomization, const char *path);
 /*
  * Whether all other files of a source are exports of nodes and pods, and there are both.
  * `has_nodes`: the nodes are known without them.

@@ -60,7 +60,7 @@ const struct settings_file *settings_of_format(const struct settings_file *f);
 const struct settings_file *settings_of_fail_on(const struct settings_file *f);
 const struct settings_file *settings_of_nodes(const struct settings_file *f);
 /* Returns what applies to a Kubernetes manifest with these nearest settings, which can be NULL. */
-struct manifest_settings settings_of_manifest(const struct settings_file *f);
+struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name);
 /* Returns the pattern that excludes this real path, with its file in `ret_who`, or NULL. */
 const struct setting *settings_exclude(const struct settings_file *f, const char *path,
                                             const struct settings_file **ret_who);
@@ -179,6 +179,7 @@ void check_degraded(struct analysis *healthy, struct analysis *degraded,
 struct checked_manifest {
 	const char *path;
 	const struct settings_file *nearest; /* or NULL */
+	bool is_patch;    /* a kustomization lists it as one */
 	bool has_group;   /* private */
 	bool is_template; /* of a chart, and so no YAML; nobody named it */
 	struct source source;

@@ -107,7 +107,7 @@ int place_manifests(const struct invocation *in, const char *path, struct source
 		const char *name = path ? path : sources[i].name;
 		const struct settings_file *nearest = settings_for(&settings, name);
 
-		files[i] = settings_of_manifest(nearest);
+		files[i] = settings_of_manifest(nearest, name);
 		if (!have_same_nodes(in, first, nearest))
 			status = report_argument_error("'%s' and '%s' have different 'nodes' in " SETTINGS_NAME
 			                               "; to use them together, add --nodes", sources->name, name);

@@ -246,6 +246,41 @@ struct settings_file *settings_for_all(struct repository_settings *s, const char
 	return common ? find_nearest_settings(s, common) : NULL;
 }
 
+/* ---- patches for Kustomize ---- */
+
+#define MAX_KUSTOMIZATION_BYTES ((size_t)1 << 20)
+
+static bool is_patch_in(const char *folder, const char *path)
+{
+	static const char *const names[] = {"kustomization.yaml", "kustomization.yml", "Kustomization"};
+	const char *relative = path_relative_to(path, folder), *why;
+
+	for (size_t i = 0; i < COUNT_OF(names) && relative; i++) {
+		CLEANUP(sb_release) struct strbuf file = {0};
+		CLEANUP(source_release) struct source source = {0};
+
+		sb_addf(&file, "%s/%s", folder, names[i]);
+		if (settings_read_file(&source, sb_text(&file), names[i], MAX_KUSTOMIZATION_BYTES, &why))
+			return lists_patch(&source, relative);
+	}
+	return false;
+}
+
+/* A patch can look like a whole resource. Kustomizations are searched where settings are. */
+static bool is_kustomize_patch(const char *name)
+{
+	CLEANUP(free_pointer) char *folder = folder_of(name), *path = path_in_real_folder(name);
+
+	while (folder && path && *folder) {
+		if (is_patch_in(folder, path))
+			return true;
+		if (is_top(folder))
+			break;
+		*strrchr(folder, '/') = '\0';
+	}
+	return false;
+}
+
 /* ---- effective settings ---- */
 
 const struct settings_file *settings_of_format(const struct settings_file *f)
@@ -269,9 +304,9 @@ const struct settings_file *settings_of_nodes(const struct settings_file *f)
 	return f;
 }
 
-struct manifest_settings settings_of_manifest(const struct settings_file *f)
+struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name)
 {
-	return (struct manifest_settings){.workloads = f ? &f->workloads : NULL};
+	return (struct manifest_settings){f ? &f->workloads : NULL, is_kustomize_patch(name)};
 }
 
 const struct setting *settings_exclude(const struct settings_file *f, const char *path,

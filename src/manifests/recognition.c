@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/repository.h"
 #include "base/text.h"
 
 /* The value after a key, without the blanks and quotes around it. Returns its length. */
@@ -120,6 +121,31 @@ bool is_manifest(const struct source *source, bool any_kind)
 	/* pods that were never in a cluster, such as static ones: in an export, each has an ID */
 	bool has_new_pods = f.single_pod && !f.node && !f.id;
 	return (f.other_kind || has_new_pods) && !(f.pod && f.node_name && !f.replicas);
+}
+
+static bool has_path(const struct yaml_node *patches, const char *path)
+{
+	YAML_EACH(p, patches) {
+		const char *written = yaml_text(p->kind == YAML_TEXT ? p : yaml_get(p, "path"));
+		CLEANUP(free_pointer) char *simple = written ? path_simplified(written) : NULL;
+
+		if (simple && !strcmp(simple, path))
+			return true;
+	}
+	return false;
+}
+
+bool lists_patch(const struct source *kustomization, const char *path)
+{
+	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
+	CLEANUP(diag_release) struct diag_list ignored = {0};
+	const char *name = path_file_name(path);
+
+	if (!memmem(kustomization->text, kustomization->len, name, strlen(name)) ||
+	    !yaml_tree_read(&tree, kustomization, &ignored) || !tree.documents.len)
+		return false;
+	return has_path(yaml_get(*tree.documents.at, "patches"), path) ||
+	       has_path(yaml_get(*tree.documents.at, "patchesStrategicMerge"), path);
 }
 
 bool has_room_to_check(const struct source *source, bool has_nodes)

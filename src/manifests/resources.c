@@ -416,6 +416,11 @@ static void read_rolling_update(const struct resource *r, struct workload *w)
 		w->unavailable = 1;
 }
 
+static bool is_listed_patch(const struct resource *r)
+{
+	return r->m->set.files && r->m->set.files[r->file].is_patch;
+}
+
 /*
  * Returns whether a resource has what every workload needs: labels, and containers with images.
  * Patches for Kustomize set only some fields.
@@ -441,7 +446,7 @@ static void read_pod_template(const struct resource *r)
 	/* in these versions, a missing selector is that of the labels in the template */
 	bool old = !strcmp(r->group, "extensions") || !strcmp(r->version, "apps/v1beta1");
 	/* a patch for Kustomize, or an Argo Rollout for a Deployment that is read itself */
-	if (!template || (!selector && !old && !is_complete(r, template)))
+	if (is_listed_patch(r) || !template || (!selector && !old && !is_complete(r, template)))
 		return;
 	struct workload *w = add_workload(r, r->name, yaml_get(r->spec, "replicas"), 1);
 
@@ -477,6 +482,8 @@ void read_daemon_set(const struct resource *r)
 		.file = r->file,
 	};
 
+	if (is_listed_patch(r))
+		return;
 	add_other_pods(r, template);
 	if (!spec || (r->m->cluster && !r->m->cluster->has_amounts))
 		return;
@@ -505,7 +512,7 @@ static void read_budget(const struct resource *r)
 	};
 
 	check_keys(r, r->spec, keys);
-	if (!yaml_get(r->spec, "selector")) /* a patch for Kustomize */
+	if (is_listed_patch(r) || !yaml_get(r->spec, "selector")) /* a patch for Kustomize */
 		return;
 	/* in the beta version, an empty selector matches no pod */
 	if (!selector.first && !strcmp(r->version, "policy/v1beta1"))
@@ -530,7 +537,7 @@ static void read_storage_class(const struct resource *r)
 		.next = r->m->classes,
 	};
 
-	if (!provisioner) /* a patch for Kustomize */
+	if (is_listed_patch(r) || !provisioner) /* a patch for Kustomize */
 		return;
 	r->m->classes = arena_copy(&r->m->arena, &c, sizeof(c));
 }
@@ -544,7 +551,7 @@ static void read_autoscaler(const struct resource *r)
 		r->m->autoscalers,
 	};
 
-	if (kind && name)
+	if (kind && name && !is_listed_patch(r))
 		r->m->autoscalers = arena_copy(&r->m->arena, &a, sizeof(a));
 }
 
@@ -611,6 +618,8 @@ static void read_resource(struct resource *r)
 			kinds[i].read(r);
 			return;
 		}
+	if (is_listed_patch(r))
+		return;
 	if (is_operator_resource(r->kind, r->group))
 		vec_push(&r->m->operated, *r);
 	else

@@ -335,6 +335,19 @@ static void manifests__have_their_nearest_settings(void **state)
 		"commit; workload Deployment new 1 nginx >prod/a.yaml; run 0 check --new-only HEAD .\n");
 }
 
+static void patches_of_a_kustomization__are_skipped(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"mkdir -p prod/patches; workload StatefulSet etcd 3 etcd >prod/patches/etcd.yaml\n"
+		"printf 'apiVersion: rabbitmq.com/v1beta1\\nkind: RabbitmqCluster\\nmetadata: {name: q}\\nspec: {replicas: 3}\\n' >prod/q.yaml\n"
+		"printf 'patches: [{path: ./patches/etcd.yaml}]\\npatchesStrategicMerge: [q.yaml]\\n' >prod/kustomization.yaml\n"
+		"run 0 check --nodes 3x3 prod; run 0 check prod/q.yaml; says 'kustomize build'\n"
+		"for text in 'resources: [q.yaml]' 'patches: [a/q.yaml, [], {path: {}}]' 'patches: [q.yaml' q.yaml; do\n"
+		"	echo \"$text\" >prod/kustomization.yaml; run 1 check prod/q.yaml; says FL601\n"
+		"done\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -357,6 +370,7 @@ int main(void)
 		cmocka_unit_test(a_warning_that_became_an_error__is_new),
 		cmocka_unit_test(a_pattern_for_names__matches_no_namespace),
 		cmocka_unit_test(manifests__have_their_nearest_settings),
+		cmocka_unit_test(patches_of_a_kustomization__are_skipped),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
