@@ -80,6 +80,7 @@ struct imported {
 	size_t same_cluster;     /* see struct inventory */
 	const char *wrong_level; /* see struct exports */
 	struct diag_list diags;  /* about the exports, with positions in the placement's source */
+	struct diag_list findings; /* those of `check` about manifests, which a placement can't show */
 	struct arena arena;
 	/* positions of shards and services in the exports, in the order of the placement */
 	struct src_pos *shards, *services;
@@ -105,6 +106,7 @@ void add_import_premises(const struct imported *i, struct model *m);
 static inline void imported_release(struct imported *i)
 {
 	diag_release(&i->diags);
+	diag_release(&i->findings);
 	arena_release(&i->arena);
 	*i = (struct imported){0};
 }

@@ -65,6 +65,7 @@ struct manifest_options {
 	 * for these pods is checked.
 	 */
 	bool running;
+	bool may_be_empty;                 /* a placement needs no workloads */
 };
 
 /* ---- results ---- */
@@ -136,7 +137,7 @@ bool manifests_are_checked(const struct manifests *m, size_t file);
 const struct workload_result *manifests_results(const struct manifests *m, size_t *ret_n);
 /*
  * Writes a placement file with the worst permitted placement of each workload. Returns false if
- * there are no workloads.
+ * there are no workloads, unless the placement may be empty.
  */
 bool manifests_placement(const struct manifests *m, const char *command, FILE *out);
 /*

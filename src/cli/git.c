@@ -482,6 +482,19 @@ enum git_answer file_version_at(struct file_version *v, const char *revision,
 
 /* ---- checking ---- */
 
+/* Adds the findings about the manifest of which the version is the worst placement. */
+static void add_manifest_findings(struct file_version *v)
+{
+	const struct source *kept = source_file(&v->source, 1);
+	CLEANUP(source_release) struct source manifest = {0}; /* comments in exports don't count */
+
+	source_from_text(&manifest, kept->name, kept->text, kept->len);
+	VEC_EACH(d, &v->imported.findings.all)
+		d->pos.file = 0;
+	remove_suppressed_findings(&manifest, v->prefix, !v->no_settings, &v->imported.findings);
+	diag_append(&v->diags, &v->imported.findings, 0);
+}
+
 void file_version_check(struct file_version *v, const bool *skipped_shards, struct watch *watch)
 {
 	v->engine = engine_new(v->model);
@@ -491,6 +504,8 @@ void file_version_check(struct file_version *v, const bool *skipped_shards, stru
 	query_check_rules(v->analysis, &sql_limits_of_rules, &v->diags);
 	set_export_positions(&v->imported, v->model, &v->diags);
 	remove_suppressed_findings(&v->source, v->prefix, !v->no_settings, &v->diags);
+	if (v->imported.findings.all.len)
+		add_manifest_findings(v);
 }
 
 void file_version_release(struct file_version *v)

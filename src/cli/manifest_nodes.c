@@ -99,7 +99,9 @@ int place_manifests(const struct invocation *in, const char *path, struct source
 	CLEANUP(repository_settings_release) struct repository_settings settings = {0};
 	CLEANUP(manifest_nodes_release) struct manifest_nodes nodes = {0};
 	CLEANUP(free_pointer) struct manifest_settings *files = xcalloc(n, sizeof(*files));
-	const struct manifest_options set = {.files = files, .survive = in->set.survive};
+	const struct manifest_options set = {
+		.files = files, .survive = in->set.survive, .may_be_empty = path,
+	};
 	const struct settings_file *first = settings_for(&settings, path ? path : sources->name);
 	int status = EXIT_OK;
 

@@ -40,8 +40,8 @@ bool is_file_of_nodes(const char *nodes);
 
 /*
  * Makes a placement of manifests with their nodes and settings: see manifests_to_placement. `path`
- * is the file of which they are a version in git, or NULL. Returns EXIT_OK, EXIT_FINDINGS with
- * errors in `ret_imported`, or a status after a message.
+ * is the file of which they are a version in git, or NULL. A version needs no workloads. Returns
+ * EXIT_OK, EXIT_FINDINGS with errors in `ret_imported`, or a status after a message.
  */
 int place_manifests(const struct invocation *in, const char *path, struct source *sources, size_t n,
                     struct source *ret, struct imported *ret_imported);

@@ -58,8 +58,21 @@ static void keep_positions(const struct manifests *m, struct imported *ret)
 	const struct src_pos *positions = manifests_positions(m, &n);
 
 	ret->nshards = ret->nservices = (uint32_t)n;
-	ret->shards = arena_copy(&ret->arena, positions, n * sizeof(*positions) + 1);
+	ret->shards = n ? arena_copy(&ret->arena, positions, n * sizeof(*positions)) : NULL;
 	ret->services = ret->shards;
+}
+
+/* Moves the findings from index `first` on out of those of the import. */
+static void keep_findings(size_t first, struct imported *ret)
+{
+	for (size_t i = first; i < ret->diags.all.len; i++) {
+		const struct diag *d = &ret->diags.all.at[i];
+		struct diag *kept = diag_add(&ret->findings, d->code, d->severity, d->pos, "%s", d->message);
+
+		kept->service = d->service ? arena_strdup(&ret->arena, d->service) : NULL;
+		diag_discount(&ret->diags, d->severity);
+	}
+	ret->diags.all.len = first;
 }
 
 static bool write_placement(const struct manifests *m, const char *nodes, struct source *ret)
@@ -109,10 +122,7 @@ bool manifests_to_placement(const struct cluster *cluster, const char *nodes,
 	size_t errors = diags->all.len;
 	if (!errors) {
 		manifests_check(m);
-		/* findings of `check` are left out: commands evaluate the placement themselves */
-		for (size_t i = errors; i < diags->all.len; i++)
-			diag_discount(diags, diags->all.at[i].severity);
-		diags->all.len = errors;
+		keep_findings(errors, ret_imported);
 		if (write_placement(m, nodes, ret))
 			keep_positions(m, ret_imported);
 		else

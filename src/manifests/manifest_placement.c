@@ -154,6 +154,10 @@ bool manifests_placement(const struct manifests *m, const char *command, FILE *o
 		add_service(&t, i);
 		any = true;
 	}
+	if (!any && m->set.may_be_empty) {
+		sb_add(&t.sb, "  {}\n");
+		any = true;
+	}
 	if (any)
 		fputs(sb_text(&t.sb), out);
 	sb_release(&t.sb);

@@ -348,6 +348,23 @@ static void patches_of_a_kustomization__are_skipped(void **state)
 		"done\n");
 }
 
+static void manifests__are_compared_with_their_findings(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"etcd() { workload StatefulSet etcd $1 etcd; spread etcd; budget etcd $2; }\n"
+		"etcd 3 1 >e.yaml; budget etcd 1 >b.yaml; printf 'apiVersion: v1\\nkind: Service\\nmetadata: {name: a}\\n' >s.yaml\n"
+		"workload Deployment web '{{.Values.n}}' nginx >t.yaml; cp e.yaml old.yaml; commit\n"
+		"same --nodes 3x3 e.yaml b.yaml s.yaml; run 0 diff --git HEAD --nodes 3x3 t.yaml; says 'Helm template'\n"
+		"etcd 3 2 >e.yaml; worse --nodes 3x3 e.yaml; run 1 diff old.yaml e.yaml; says 'error FL602'\n"
+		"run 0 diff --git HEAD e.yaml; says '--nodes 3x3 compares it'\n"
+		"echo 'nodes: 3x3' >.faultline.yaml; worse e.yaml\n"
+		"sed -i.old '$s/$/ # faultline:ignore FL602 -- known/' e.yaml; same e.yaml\n"
+		"etcd 3 2 >e.yaml; echo 'ignore: [FL602]' >>.faultline.yaml; same e.yaml\n"
+		"etcd 0 1 >e.yaml; same e.yaml; etcd x 1 >e.yaml; worse e.yaml; says FL041\n"
+		": >p.yaml; worse p.yaml\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -371,6 +388,7 @@ int main(void)
 		cmocka_unit_test(a_pattern_for_names__matches_no_namespace),
 		cmocka_unit_test(manifests__have_their_nearest_settings),
 		cmocka_unit_test(patches_of_a_kustomization__are_skipped),
+		cmocka_unit_test(manifests__are_compared_with_their_findings),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
