@@ -365,6 +365,14 @@ static void manifests__are_compared_with_their_findings(void **state)
 		": >p.yaml; worse p.yaml\n");
 }
 
+static void excluded_files__are_skipped_in_hooks(void **state)
+{
+	(void)state;
+	assert_script(PLACEMENTS
+		"echo 'exclude: [in]' >.faultline.yaml; bad in/p.yaml; worse in/p.yaml\n"
+		"export PRE_COMMIT=1; same in/p.yaml; bad p.yaml; worse in/p.yaml p.yaml\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -389,6 +397,7 @@ int main(void)
 		cmocka_unit_test(manifests__have_their_nearest_settings),
 		cmocka_unit_test(patches_of_a_kustomization__are_skipped),
 		cmocka_unit_test(manifests__are_compared_with_their_findings),
+		cmocka_unit_test(excluded_files__are_skipped_in_hooks),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
