@@ -89,4 +89,15 @@ void inputs_join_exports(struct inputs *in);
 void inputs_mark_included(struct inputs *in, const struct source *source);
 void inputs_release(struct inputs *in);
 
+/* The files that the valid placements of a command line include. Zeroed, it isn't known yet. */
+struct included_files {
+	bool known;
+	VEC(struct file_identity { dev_t device; ino_t inode; }) all;
+};
+/*
+ * Returns whether a valid placement that the command line names includes the file. The first call
+ * loads them all.
+ */
+bool is_included_part(struct included_files *files, const struct invocation *in, const char *path);
+
 #endif

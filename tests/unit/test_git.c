@@ -373,6 +373,18 @@ static void excluded_files__are_skipped_in_hooks(void **state)
 		"export PRE_COMMIT=1; same in/p.yaml; bad p.yaml; worse in/p.yaml p.yaml\n");
 }
 
+static void a_named_part__is_checked_with_its_placement(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"part() { printf 'faultline: 1\\nservices: {t: {survive: [az], replicas: [%s]}}\\n' \"$1\" >in/a.yaml; }\n"
+		"part 'n1, n2, n3'; echo 'include: a.yaml' >>in/p.yaml\n"
+		"run 0 diff --git HEAD --format markdown in/*.yaml; says 'a.yaml is new'; [ -z \"$(grep FL030 \"$out\")\" ]\n"
+		"commit; same in/*.yaml; worse in/a.yaml p.yaml; says FL030\n"
+		"part 'n1, n4, n3'; worse in/*.yaml; says FL201\n"
+		"part 'n1, n2, n9'; worse in/*.yaml; says n9\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -398,6 +410,7 @@ int main(void)
 		cmocka_unit_test(patches_of_a_kustomization__are_skipped),
 		cmocka_unit_test(manifests__are_compared_with_their_findings),
 		cmocka_unit_test(excluded_files__are_skipped_in_hooks),
+		cmocka_unit_test(a_named_part__is_checked_with_its_placement),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
