@@ -36,6 +36,9 @@ int import_status(bool ok, const char *wrong_level);
  */
 int files_read(const struct invocation *in, const struct files *files, struct source *ret,
                struct imported *ret_imported, struct read_error *ret_error);
+/* As files_read, for at least one export that was read already. Takes ownership of `sources`. */
+int import_sources(const struct invocation *in, struct source *sources, size_t n,
+                   struct source *ret, struct imported *ret_imported);
 /* Loads the model after it added the findings of the import, and sets positions in exports. */
 enum load_result load_files(struct source *source, const struct imported *imported,
                             struct diag_list *diags, struct model **ret_model);

@@ -385,6 +385,20 @@ static void a_named_part__is_checked_with_its_placement(void **state)
 		"part 'n1, n2, n9'; worse in/*.yaml; says n9\n");
 }
 
+static void exports__have_only_new_findings(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"printf 'service,shard,node,az\\ns,old,n1,a\\ns,old,n4,a\\ns,old,n2,b\\ns,x,n1,a\\ns,x,n2,b\\ns,x,n3,c\\n' >e.csv\n"
+		"printf 'Topic: t\\tPartition: 0\\tLeader: none\\tReplicas: 1,2,3\\tIsr: 1\\n' >t.txt\n"
+		"printf 'b%s:9092 (id: %s rack: %s) -> (\\n)\\n' 2 2 b 3 3 c >b.txt\n"
+		"run 1 check --new-only HEAD e.csv; run 1 check --new-only HEAD t.txt b.txt; commit\n"
+		"for files in e.csv 't.txt b.txt'; do run 0 check --new-only HEAD --fail-on note $files; done\n"
+		"sed -i.old 's/x,n2,b/x,n4,a/' e.csv; run 1 check --new-only HEAD --format gcc e.csv\n"
+		"says \"'x' does not survive\"; [ -z \"$(grep \"'old'\" \"$out\")\" ]\n"
+		"run 3 check --new-only nowhere t.txt b.txt\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -411,6 +425,7 @@ int main(void)
 		cmocka_unit_test(manifests__are_compared_with_their_findings),
 		cmocka_unit_test(excluded_files__are_skipped_in_hooks),
 		cmocka_unit_test(a_named_part__is_checked_with_its_placement),
+		cmocka_unit_test(exports__have_only_new_findings),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
