@@ -81,9 +81,12 @@ struct maintenance_answer {
 	/* the load of machines after the step, [domain], and where leaders move */
 	struct machine_load *machines;
 	struct leader_moves leader_moves;
+	/* [domain] what it may carry: 1, unless `load` in `survive` sets a limit or turns it off */
+	double *limits;
 	/* the busiest machine that would carry too much, and more than before; or NO_DOMAIN */
 	domain_id overloaded;
 	uint32_t other_overloads;            /* number of others */
+	bool is_limited;                     /* the limit of any of these isn't 1 */
 
 	/* If not allowed, what to do first. At most one of `returns` and `moves` has elements. */
 	VEC(struct leader_handover) handovers;      /* of services with a command for it */
