@@ -13,6 +13,8 @@ struct need_failure {
 	bool found;
 	/* the dependency that stops; NO_SERVICE: none, or the failures were simulated */
 	uint32_t needed;
+	/* if they were simulated: a dependency that they stop in all domains, or NULL */
+	const struct need *stopped;
 	place_id *failed; /* failed domains, in the caller's arena */
 	/* [nfailed] step of each failure, ascending; NULL: all fail at once */
 	uint32_t *failed_in_step;
@@ -28,6 +30,13 @@ struct need_failure {
 void analysis_find_need_failure(struct analysis *a, uint32_t service, enum target target,
                                 const struct survive_goal *goal, struct arena *arena,
                                 struct need_failure *ret);
+
+/*
+ * Sets ret[i] for each dependency in `needs` that some failures of the requirement stop in all
+ * domains, so that a shard of the service misses the target. It simulates them, up to a limit.
+ */
+void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum target target,
+                                 const struct survive_goal *goal, bool *ret);
 
 /*
  * Finds the failures of a requirement that stop writes of a service through a dependency, or else

@@ -110,7 +110,10 @@ struct unsolved_shard { uint32_t shard; const struct infeasibility *why; };
 struct write_latency { duration typical, worst; };
 struct latency_change { uint32_t service; struct write_latency before, after; };
 
-/* A service that doesn't survive what it requires, because a dependency doesn't. */
+/*
+ * A service that doesn't survive what it requires, because a dependency doesn't. `needed` is
+ * NO_SERVICE if it doesn't even after the moves, although each shard alone does.
+ */
 struct broken_need { uint32_t service, needed; const char *goal; };
 
 struct suggestions {
@@ -131,7 +134,7 @@ struct suggestions {
 
 /*
  * Returns whether moves don't help a broken dependency: neither its shards nor those of its own
- * dependencies are in `shards` or `unsolved`.
+ * dependencies are in `shards` or `unsolved`, or the moves were tried.
  */
 bool need_stays_broken(const struct suggestions *s, const struct model *m,
                        const struct broken_need *need);

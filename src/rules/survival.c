@@ -156,6 +156,9 @@ static void add_consequence(const struct check *c, const struct survive_goal *go
 	if (is_network_failure(c, f))
 		sb_add(&w->hint, "at least one of the domains connected by this network must hold a quorum "
 		                 "on its own");
+	else if (f->stopped)
+		sb_add_phrase(&w->hint, c->m, "make its dependency '{service %u}' survive the same failure",
+		              f->stopped->service);
 	else if (goal->repairs && !c->sv->repair.happens)
 		sb_addf(&w->hint, "%s replaces no replicas by itself, so both failures count",
 		        c->sv->sem.system ? c->sv->sem.system : "the system");

@@ -702,6 +702,61 @@ struct failure_query {
 	struct need_failure *ret;
 };
 
+/* Returns whether the failures broke the target of a shard that the requirement is for. */
+static bool is_broken(struct sequence *q, uint32_t shard, enum target target)
+{
+	const struct placement_class *f = placement_class_of(q->a, shard);
+
+	q->evaluated += f->n;
+	return !placement_class_is_exempt(f, q->goal) && placement_class_holds(f, target) &&
+	       !target_holds(target, state_outcome(q->state, shard));
+}
+
+/* Returns whether a dependency is down in all domains, and that stops a broken shard. */
+static bool is_stopped_by(struct sequence *q, uint32_t shard, enum target target,
+                          const struct need *need)
+{
+	const struct service *needed = &q->a->model->services[need->service];
+	struct shard_why why = {.frozen_stop = false};
+	uint32_t working = 0;
+
+	if (need->mode == NEED_FREEZE)
+		state_why(q->state, shard, &why);
+	if (target == TARGET_DATA ||
+	    !(need->mode == NEED_PASS || need->mode == NEED_DOWN || why.frozen_stop ||
+	      (need->mode == NEED_READ_ONLY && target == TARGET_WRITES)))
+		return false;
+	q->evaluated += needed->nshards;
+	for (uint32_t g = needed->first_shard; g < needed->first_shard + needed->nshards; g++)
+		working += target_holds(analysis_target_needed(need, target), state_outcome(q->state, g));
+	return need->all ? working < needed->nshards : !working;
+}
+
+struct stopped_query { enum target target; bool *stopped; };
+
+/* Marks the dependencies that stop the first broken shard. Returns whether all are marked. */
+static bool mark_stopped_needs(struct sequence *q)
+{
+	const struct stopped_query *f = q->context;
+	const struct service *sv = &q->a->model->services[q->service];
+	uint32_t g = sv->first_shard, end = g + sv->nshards;
+
+	while (g < end && !is_broken(q, g, f->target))
+		g++;
+	for (uint32_t i = 0; g < end && i < sv->nneeds; i++)
+		f->stopped[i] = f->stopped[i] || is_stopped_by(q, g, f->target, &sv->needs[i]);
+	return !memchr(f->stopped, false, sv->nneeds);
+}
+
+void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum target target,
+                                 const struct survive_goal *goal, bool *ret)
+{
+	struct stopped_query query = {target, ret};
+
+	simulate_sequence(&(struct sequence){
+		.a = a, .service = service, .goal = goal, .visit = mark_stopped_needs, .context = &query});
+}
+
 /* Looks for a shard that the failures broke, by an unmet dependency or by any cause. */
 static bool find_broken_shard(struct sequence *q)
 {
@@ -709,18 +764,18 @@ static bool find_broken_shard(struct sequence *q)
 	const struct service *sv = &q->a->model->services[q->service];
 
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct placement_class *fp = placement_class_of(q->a, g);
 		struct shard_why why = {.unmet = {.service = NO_SERVICE}};
 
-		q->evaluated += fp->n;
-		if (placement_class_is_exempt(fp, q->goal) || !placement_class_holds(fp, f->target) ||
-		    target_holds(f->target, state_outcome(q->state, g)))
+		if (!is_broken(q, g, f->target))
 			continue;
 		if (!f->any_cause)
 			state_why(q->state, g, &why);
 		if (!f->any_cause && (why.unmet.service == NO_SERVICE || why.unmet.met))
 			continue;
 		*f->ret = (struct need_failure){.found = true, .needed = why.unmet.service};
+		ARRAY_EACH(need, sv->needs, f->any_cause ? sv->nneeds : 0)
+			if (!f->ret->stopped && is_stopped_by(q, g, f->target, need))
+				f->ret->stopped = need;
 		copy_failed_places(q, f->arena, f->ret);
 		return true;
 	}
