@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/table.h"
+#include "load/systems.h"
+#include "model/assumed_setting.h"
 #include "model/names.h"
 #include "report/json.h"
 #include "report/reports.h"
@@ -41,9 +43,19 @@ struct reassignment {
 	domain_id *cluster;
 };
 
-static bool is_kafka(const struct semantics *s)
+/*
+ * Systems with Kafka's interface have its setting `acks`, also by `like`. The replicas of
+ * MirrorMaker are in two clusters. A system that the file describes counts if it has
+ * in-sync replicas. Without `system`, its name is "raft".
+ */
+static bool is_kafka(const struct service *sv)
 {
-	return strstr(s->system, "kafka") || s->quorums.ack_rule == ACK_INSYNC;
+	ARRAY_EACH(p, sv->assumes, sv->nassumes)
+		if (p->setting && p->setting->nnames && !strcmp(p->setting->names[0], "acks"))
+			return strcmp(sv->sem.system, "mirrormaker") != 0;
+	if (sv->sem.quorums.ack_rule == ACK_INSYNC && !sv->nassumes)
+		return !builtin_system(sv->sem.system) || !strcmp(sv->sem.system, "raft");
+	return strstr(sv->sem.system, "kafka");
 }
 
 /* ---- clusters ---- */
@@ -76,7 +88,7 @@ static void find_brokers(struct reassignment *p, const struct replica_move *move
 	ARRAY_EACH(sv, m->services, m->nservices) {
 		uint32_t first = m->first_replica[sv->first_shard];
 
-		if (!is_kafka(&sv->sem))
+		if (!is_kafka(sv))
 			continue;
 		for (uint32_t i = first; i < m->first_replica[sv->first_shard + sv->nshards]; i++)
 			add_broker(p, m->replicas[i], m->replicas[first]);
@@ -115,7 +127,7 @@ static const char *find_problem(struct reassignment *p, const char *name)
 	uint32_t shard = p->at->shard, partition;
 	size_t at;
 
-	if (!is_kafka(&m->services[model_service_of(m, shard)].sem))
+	if (!is_kafka(&m->services[model_service_of(m, shard)]))
 		return "not in a Kafka service";
 	if (!number_at_end(name, &partition, &at) || at < 2 || name[at - 1] != '-')
 		return "not named TOPIC-PARTITION, such as 'orders-0'";
