@@ -85,8 +85,12 @@ static void report_overload(const struct check *c, const struct load_goal *goal,
 		sb_addf(&w.detail, "; %u other%s %s carry more than %s, too", o->others,
 		        o->others > 1 ? "s" : "", o->load.certain ? "must" : "may have to",
 		        limited ? "the limit" : o->others > 1 ? "they can" : "it can");
-	/* with fewer copies than machines, the system chooses the followers */
-	if (c->sv->sem.leads_in_order && !c->sv->sem.copies.n) {
+	const struct state *start = analysis_start(c->a);
+	/* `suggest --leaders` plans for the healthy state */
+	if (start && (state_count_marks(start, MARK_KILLED) || state_count_marks(start, MARK_DRAINED))) {
+		sb_add(&w.hint, "bring back what is down, or add machines");
+	} else if (c->sv->sem.leads_in_order && !c->sv->sem.copies.n) {
+		/* with fewer copies than machines, the system chooses the followers */
 		sb_add(&w.hint, "'faultline suggest FILE --leaders");
 		sb_add_load_option(&w.hint, c->m);
 		sb_add(&w.hint, "' may find other followers for this, and copies no data");
