@@ -9,7 +9,7 @@ static const struct option_row whatif_options[] = {
 	FORMAT_ROW,
 	SCENARIO_ROW,
 	LOAD_ROW,
-	FAIL_ON_OUTAGE_ROW("a shard stops, may lose data or pauses for too long (more than its service's 'rto', else 10s or more)"),
+	FAIL_ON_OUTAGE_ROW("a shard stops, may lose data (also by a split brain) or pauses for too long (more than its service's 'rto', else 10s or more)"),
 	OPTION_ROW(0, "against", OPTION_TEXT, against, .argument = "ACTIONS",
 	           .help = "compare with the state after these actions or this scenario"),
 	NODES_ROW,
@@ -57,9 +57,14 @@ static bool fails(const struct settings *set, const struct state *s, bool found)
 
 	for (uint32_t g = 0; g < m->nshards; g++) {
 		duration pause = accepted_pause(&m->services[model_service_of(m, g)]);
+		const struct outcome *o = state_outcome(s, g);
 
-		if (shard_harm_now(state_outcome(s, g), pause) >= least)
-			return true;
+		if (shard_harm_now(o, pause) < least)
+			continue;
+		if (o->split && o->data == DATA_SAFE) /* the report says that no data is lost */
+			print_note("--fail-on counts that '%s' accepts writes on two sides of a partition, "
+			           "because they can conflict", str_text(m->strings, m->shards[g].name));
+		return true;
 	}
 	return false;
 }
