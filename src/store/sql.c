@@ -99,7 +99,7 @@ const char *db_text(sqlite3_stmt *st, int column)
 
 #define MB ((size_t)1 << 20)
 
-const struct sql_limits sql_limits_by_hand = {5000000000u, 60, 2048 * MB, 1000000, 0, NULL};
+const struct sql_limits sql_limits_by_hand = {UINT64_MAX, 60, 2048 * MB, 1000000, 0, NULL};
 const struct sql_limits sql_limits_of_rules = {500000000u, 5, 256 * MB, 10000, 20000, NULL};
 const struct sql_limits sql_limits_on_screen = {1000000000u, 20, 256 * MB, 10000, 20000, NULL};
 

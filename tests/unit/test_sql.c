@@ -255,6 +255,26 @@ static void endless_queries__are_ended(void **state)
 		must_end(*state, endless[i], &some, SQL_STOPPED, "it takes too many steps", SIZE_MAX);
 }
 
+static void give_costly_value(struct sql_cursor *c, uint32_t column, struct sql_out *out)
+{
+	sql_spend(c->db, 1000000000);
+	give_value(c, column, out);
+}
+
+static void queries_of_the_command__have_no_limit_on_steps(void **state)
+{
+	static const struct sql_relation costly = {
+		"costly", "", columns, sizeof(columns) / sizeof(*columns), .rows = count_rows, .value = give_costly_value,
+	};
+	CLEANUP(sb_release) struct strbuf rows = {0};
+	CLEANUP(sql_problem_release) struct sql_problem problem = {0};
+	struct sql_answer answer = {0};
+
+	sql_relation(*state, &costly, NULL);
+	assert_int_equal(ask(*state, "SELECT sum(id) FROM costly", &sql_limits_by_hand, &rows, &answer, &problem),
+	                 SQL_ANSWERED);
+}
+
 /* Each instruction takes long, so the time limit ends the query before the step limit. */
 static void slow_queries__are_ended_by_the_clock(void **state)
 {
@@ -456,6 +476,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(hostile_statements__are_refused, start, stop),
 		cmocka_unit_test_setup_teardown(a_wrong_query__is_told_with_its_place, start, stop),
 		cmocka_unit_test_setup_teardown(endless_queries__are_ended, start, stop),
+		cmocka_unit_test_setup_teardown(queries_of_the_command__have_no_limit_on_steps, start, stop),
 		cmocka_unit_test_setup_teardown(slow_queries__are_ended_by_the_clock, start, stop),
 		cmocka_unit_test_setup_teardown(hungry_queries__are_ended, start, stop),
 		cmocka_unit_test_setup_teardown(formats__are_bounded, start, stop),

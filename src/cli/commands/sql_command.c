@@ -148,10 +148,8 @@ static int answer(const struct invocation *in, struct command_input *s)
 
 	if (in->set.rows)
 		a.limits.rows = in->set.rows;
-	if (in->set.sql_time.text) {
+	if (in->set.sql_time.text)
 		a.limits.seconds = duration_seconds(in->set.sql_time.value);
-		a.limits.steps = UINT64_MAX; /* only the time counts */
-	}
 	if (!in->set.tables)
 		return run_query_in_child(&a);
 	struct query *query = query_new(s->state, NULL);
