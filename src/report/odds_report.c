@@ -423,6 +423,7 @@ void loss_print(FILE *out, enum format format, struct analysis *a, const struct 
 			add_loss_services(&rows, a, r);
 			rows_done(&rows);
 		}
+		json_stopped_early(&j, a);
 		json_end(&j);
 		return;
 	}
