@@ -67,11 +67,40 @@ static int parse_level(const struct model *m, const char *name, size_t len, uint
 	return *ret ? EXIT_OK : unknown_level(m, word);
 }
 
+/*
+ * Reports levels without domains, because a result for them would look as if nothing could break.
+ * It is an error if the file has no `levels`, and there is no other level in the option.
+ */
+static int report_empty_levels(const struct model *m, const struct level_set *levels)
+{
+	CLEANUP(sb_release) struct strbuf empty = {0}, used = {0};
+	bool any = levels->has[0];
+
+	for (uint32_t level = 1; level <= m->nlevels; level++) {
+		if (m->level_count[level])
+			sb_addf(&used, "%s%s", used.len ? ", " : "", m->levels[level - 1]);
+		else if (levels->has[level])
+			sb_addf(&empty, "%s'%s'", empty.len ? " or " : "", m->levels[level - 1]);
+		any |= levels->has[level] && !is_unused_level(m, level);
+	}
+	if (!any)
+		return report_argument_error("no domain is at level %s; the file has %s, because 'levels' "
+		                             "is not set", sb_text(&empty), used.len ? used.text : "none");
+	if (empty.len)
+		print_note("no domain is at level %s, so nothing is tested there", sb_text(&empty));
+	return EXIT_OK;
+}
+
 int level_option(const struct invocation *in, const struct model *m, uint8_t *ret)
 {
 	const char *name = in->set.level;
+	struct level_set levels = {{false}};
+	int status = name ? parse_level(m, name, strlen(name), ret) : EXIT_OK;
 
-	return name ? parse_level(m, name, strlen(name), ret) : EXIT_OK;
+	if (!name || status != EXIT_OK)
+		return status;
+	levels.has[level_index(*ret)] = true;
+	return report_empty_levels(m, &levels);
 }
 
 int levels_option(const struct invocation *in, const struct model *m, struct level_set *ret)
@@ -91,7 +120,7 @@ int levels_option(const struct invocation *in, const struct model *m, struct lev
 			return status;
 		ret->has[level_index(level)] = true;
 	}
-	return EXIT_OK;
+	return report_empty_levels(m, ret);
 }
 
 int service_option(const struct invocation *in, const struct model *m, uint32_t *ret)
