@@ -1,4 +1,6 @@
 /* rule_spread - checks how many replicas of a shard share a domain, FL1xx */
+#include <math.h>
+
 #include "analysis/spread.h"
 #include "analysis/survive.h"
 #include "base/text.h"
@@ -265,6 +267,26 @@ static void report_shortage(const struct check *c, const struct missing_room *s)
 	report_text(c, "FL313", c->sv->pos, NULL, &w);
 }
 
+static void report_untried(const struct check *c, uint8_t level, uint32_t untried)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+
+	sb_add_phrase(&w.message, c->m, "can't determine whether the other machines have room for "
+	              "'{name %u}' after the failure of each {level %u}", c->sv->name, level);
+	sb_add_phrase(&w.detail, NULL, "there is room after the failures with the most data; "
+	              "{count %u|other was|others were} not tried", untried);
+	sb_add(&w.hint, "set a longer --budget to check more of them");
+	report_text(c, "FL313", c->sv->pos, NULL, &w);
+}
+
+/* The check may take longer if the user has set a later deadline. */
+static uint32_t most_replicas_tried(const struct watch *w)
+{
+	double seconds = w && w->deadline > 0 ? (w->deadline - watch_now()) / 2 : 0;
+
+	return (uint32_t)fmin(MAX_REPLICAS_TRIED * fmax(seconds, 1), UINT32_MAX);
+}
+
 void evaluate_room(const struct check *c)
 {
 	if (!knows_capacity(c->m))
@@ -273,21 +295,25 @@ void evaluate_room(const struct check *c)
 	const struct state *start = analysis_start(c->a);
 	struct state *s = start ? state_clone(start) : state_new(c->engine);
 	struct missing_room *found;
+	uint32_t untried[MAX_LEVELS + 1];
 	struct check of = *c;
 
 	for (uint32_t v = 0; v < c->m->nservices; v++) {
 		survive_levels(&c->m->services[v], &required[v]);
 		survive_levels(&c->m->services[v], &any);
 	}
-	found = find_missing_room(s, any.has, MAX_REPLICAS_TRIED);
+	found = find_missing_room(s, any.has, most_replicas_tried(analysis_watch(c->a)), untried);
 	for (uint32_t level = c->m->nlevels; level > 0; level--)
 		for (uint32_t v = 0; v < c->m->nservices; v++) {
 			const struct missing_room *missing = &found[level * c->m->nservices + v];
 
-			if (missing->domain == NO_DOMAIN || !required[v].has[level])
+			if (!required[v].has[level])
 				continue;
 			select_service(&of, v);
-			report_shortage(&of, missing);
+			if (missing->domain != NO_DOMAIN)
+				report_shortage(&of, missing);
+			else if (untried[level] && of.sv->repair.happens)
+				report_untried(&of, (uint8_t)level, untried[level]);
 		}
 	state_free(s);
 	free_all(found, required);

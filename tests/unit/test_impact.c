@@ -391,7 +391,7 @@ static void check_missing_room(struct random_state *w)
 		;
 	memset(levels, true, sizeof(levels));
 	struct state *s = state_clone(w->s);
-	found = find_missing_room(s, levels, UINT32_MAX);
+	found = find_missing_room(s, levels, UINT32_MAX, (uint32_t[MAX_LEVELS + 1]){0});
 	state_free(s);
 	for (unsigned level = 1; level <= w->t.m->nlevels; level++) {
 		const struct missing_room *here = found + level * n;

@@ -98,9 +98,9 @@ static void try_repair(struct repair_work *w)
 	free(shards);
 }
 
-/* Returns how many replicas were lost in the trials. */
+/* Returns how many replicas were lost in the trials, up to `most`. */
 static uint32_t try_level(struct repair_work *w, struct state *s, unsigned level, uint32_t most,
-                          struct missing_room *ret)
+                          struct missing_room *ret, uint32_t *ret_untried)
 {
 	full_list domains = {0};
 	uint32_t tried = 0;
@@ -108,7 +108,8 @@ static uint32_t try_level(struct repair_work *w, struct state *s, unsigned level
 
 	memcpy(used, w->used, w->m->ndomains * sizeof(*used));
 	list_domains(w, level, &domains);
-	for (size_t i = 0; i < domains.len && tried + domains.at[i].replicas <= most; i++) {
+	size_t i = 0;
+	for (; i < domains.len && (!i || (uint64_t)tried + domains.at[i].replicas <= most); i++) {
 		tried += domains.at[i].replicas;
 		state_step_on(s, VERB_KILL, &(place_id){domains.at[i].d}, 1);
 		w->is = remember_repairs(s);
@@ -117,11 +118,13 @@ static uint32_t try_level(struct repair_work *w, struct state *s, unsigned level
 		forget_trial(w, used);
 		state_undo(s);
 	}
+	*ret_untried = (uint32_t)(domains.len - i);
 	vec_free(&domains);
-	return tried;
+	return tried < most ? tried : most;
 }
 
-struct missing_room *find_missing_room(struct state *s, const bool levels[], uint32_t most)
+struct missing_room *find_missing_room(struct state *s, const bool levels[], uint32_t most,
+                                       uint32_t ret_untried[])
 {
 	size_t nservices = s->model->nservices, n = (s->model->nlevels + 1) * nservices;
 	struct missing_room *found = xcalloc(n + 1, sizeof(*found));
@@ -129,12 +132,14 @@ struct missing_room *find_missing_room(struct state *s, const bool levels[], uin
 
 	for (size_t i = 0; i < n; i++)
 		found[i].domain = NO_DOMAIN;
+	memset(ret_untried, 0, (s->model->nlevels + 1) * sizeof(*ret_untried));
 	begin_repair_work(&w, s);
 	repairs_release(w.is);
 	/* each level leaves half of the work to the wider ones */
 	for (unsigned level = s->model->nlevels; w.capacity && level > 0; level--)
 		if (levels[level])
-			most -= try_level(&w, s, level, level > 1 ? most / 2 : most, found + level * nservices);
+			most -= try_level(&w, s, level, level > 1 ? most / 2 : most, found + level * nservices,
+			                  &ret_untried[level]);
 	end_repair_work(&w);
 	return found;
 }
