@@ -94,7 +94,7 @@ struct infeasibility {
 	struct shortage shortage;
 	struct alternative alternatives[MAX_ALTERNATIVES];
 	uint32_t nalternatives;
-	bool can_wait;     /* moves help once drained domains are back; then there are no alternatives */
+	bool can_wait;     /* moves help once drained domains are back; it has no alternatives */
 	/*
 	 * After failures: the service with only the requirements that can be met, and the requirements
 	 * that can't be met in full. NULL: nothing has failed, or no requirement can be met.

@@ -87,7 +87,8 @@ static void report_overload(const struct check *c, const struct load_goal *goal,
 		        limited ? "the limit" : o->others > 1 ? "they can" : "it can");
 	const struct state *start = analysis_start(c->a);
 	/* `suggest --leaders` plans for the healthy state */
-	if (start && (state_count_marks(start, MARK_KILLED) || state_count_marks(start, MARK_DRAINED))) {
+	if (start &&
+	    (state_count_marks(start, MARK_KILLED) || state_count_marks(start, MARK_DRAINED))) {
 		sb_add(&w.hint, "bring back what is down, or add machines");
 	} else if (c->sv->sem.leads_in_order && !c->sv->sem.copies.n) {
 		/* with fewer copies than machines, the system chooses the followers */
