@@ -485,6 +485,14 @@ static const char *const *make_words(struct filling *f, const struct command_for
 	return arena_copy(a, all.at, all.len * sizeof(*all.at));
 }
 
+/* Returns the name of an output. The address in it has no scheme, because of the slashes. */
+static const char *output_name_for(struct filling *f, const char *file, const char *server)
+{
+	const char *scheme = server ? strstr(server, "://") : NULL;
+
+	return filled(f, file, scheme ? scheme + 3 : server, false);
+}
+
 /*
  * Adds a command with its variants: each server with each form and each name of the program. Leaves
  * out forms that lack a value. Returns false if all do.
@@ -536,7 +544,7 @@ static bool add_command(struct filling *f, const struct export_command *e,
 	f->missing = variants.len ? NULL : missing;
 	if (variants.len)
 		vec_push(&f->c->runs, (struct polled_command){
-			.name = filled(f, e->file, servers->name, false),
+			.name = output_name_for(f, e->file, servers->name),
 			.line = arena_strdup(a, e->line), .messages = e->messages, .once = e->once,
 			.variants = arena_copy(a, variants.at, variants.len * sizeof(*variants.at)),
 			.nvariants = variants.len,
@@ -594,7 +602,13 @@ static int read_words(struct filling *f)
 			continue;
 		}
 		add_address(&name, word, true, ""); /* "https://es1:9200" */
-		vec_push(&f->servers, (struct server){word, sb_to_arena(&name, &f->c->arena)});
+		const struct server server = {word, sb_to_arena(&name, &f->c->arena)};
+		bool known = false;
+
+		VEC_EACH(s, &f->servers)
+			known |= !strcmp(s->name, server.name);
+		if (!known)
+			vec_push(&f->servers, server);
 	}
 	return EXIT_OK;
 }

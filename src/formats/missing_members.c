@@ -584,9 +584,11 @@ static void mark_silent_members(struct inventory *inv)
 			report_refused(inv, answer->kind, answer->refused, answer->pos);
 		else if (!known)
 			report_empty(inv, answer->pos, true);
-		else if (!answer->up)
-			mark_silent_member(inv, answer->server,
-			                   answer->refused ? "serves nothing" : "did not answer", answer->pos);
+		else if (!answer->up && answer->refused)
+			mark_silent_member(inv, answer->server, "serves nothing", answer->pos);
+		else if (!answer->up) /* an empty file has no line to show */
+			mark_silent_member(inv, answer->server, "did not answer",
+			                   (struct src_pos){.file = answer->pos.file});
 	}
 }
 

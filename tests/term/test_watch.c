@@ -159,6 +159,54 @@ static void what_goes_down__is_the_first_step(void **state)
 	unlink(brokers);
 }
 
+static void write_tool(const char *name, const char *text)
+{
+	char path[64];
+
+	write_file(name, text);
+	snprintf(path, sizeof(path), "%s/%s", folder, name);
+	assert_int_equal(chmod(path, 0700), 0);
+}
+
+static void remove_file(const char *name)
+{
+	char path[64];
+
+	snprintf(path, sizeof(path), "%s/%s", folder, name);
+	assert_int_equal(remove(path), 0);
+}
+
+#define STATE "echo 'Zookeeper version: 3.8.0'; echo 'Mode: follower'\n"
+
+static void a_server_without_a_first_answer__is_down_until_it_answers(void **state)
+{
+	char where[64], path[64], kept[64];
+	const char *const env[] = {where, path, NULL};
+
+	(void)state;
+	snprintf(where, sizeof(where), "TMPDIR=%s", folder);
+	snprintf(path, sizeof(path), "PATH=%s", folder);
+	snprintf(kept, sizeof(kept), "%s/kept", folder);
+	write_tool("curl", "#!/bin/sh\ncase $* in *z3*) exit 7; esac\n" STATE);
+	write_tool("zkCli.sh", "#!/bin/sh\nprintf 'server.%s:2888:3888\\n' 1=z1 2=z2 3=z3\n");
+	struct harness *h = harness_start_with(24, 100, env, (const char *[]){
+		getenv("FAULTLINE"), "connect", "zookeeper", "z1", "z2", "z3", "--every=1s", "--keep", kept,
+		NULL});
+	assert_true(harness_wait(h, "z3 failed", PATIENCE));
+	assert_true(harness_wait(h, "'curl' failed", PATIENCE)); /* after a later round */
+	assert_non_null(strstr(harness_screen(h), "z3 failed"));
+
+	write_tool("curl", "#!/bin/sh\n" STATE);
+	assert_true(harness_wait(h, "ALL SERVICES UP", PATIENCE));
+	harness_send(h, "q");
+	assert_int_equal(harness_stop(h), 0);
+	harness_free(h);
+	const char *const files[] = {"kept/state-z1.txt", "kept/state-z2.txt", "kept/state-z3.txt",
+	                             "kept/servers.txt", "kept", "curl", "zkCli.sh"};
+	for (size_t i = 0; i < sizeof(files) / sizeof(*files); i++)
+		remove_file(files[i]);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -166,6 +214,7 @@ int main(void)
 		cmocka_unit_test(an_interrupt__ends_the_command_and_leaves_no_file),
 		cmocka_unit_test(a_later_look__does_not_disturb_the_screen),
 		cmocka_unit_test(what_goes_down__is_the_first_step),
+		cmocka_unit_test(a_server_without_a_first_answer__is_down_until_it_answers),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);
