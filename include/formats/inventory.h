@@ -58,8 +58,8 @@ struct import_options {
 	bool without_options;
 	/*
 	 * Texts that `inventory.members` had after earlier imports, the newest first. The first one
-	 * that has a machine in common with these exports is used: its members that are missing now
-	 * were down.
+	 * that has a machine of the first export's kind in common with these exports is used: its
+	 * members that are missing now were down.
 	 */
 	const char *const *earlier;
 	size_t nearlier;

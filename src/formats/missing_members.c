@@ -14,8 +14,23 @@
 
 #define FIRST_LINE "faultline members 1"
 #define MAX_SAVED_REPLICAS 100000u /* with more, only machines are saved */
-#define MAX_CELLS 7
+#define MAX_CELLS 8
 #define MAX_NAMED 3 /* machines in a message */
+
+/*
+ * Returns for each machine whether the kind of the first export names it. Only these identify a
+ * cluster: others can belong to a service that several clusters share, such as a consensus store.
+ * The caller frees the result.
+ */
+static bool *find_own_machines(const struct inventory *inv)
+{
+	const struct read_output *outputs = inv->work->sources.at;
+	bool *own = xcalloc(inv->machines.len + 1, sizeof(*own));
+
+	VEC_EACH(named, &inv->work->named_machines)
+		own[named->machine] |= outputs[named->source].kind == outputs->kind;
+	return own;
+}
 
 /* ---- writing ---- */
 
@@ -33,7 +48,7 @@ static void add_line(struct strbuf *sb, size_t n, const char *const cells[])
 	sb_addc(sb, '\n');
 }
 
-static void save_machine(struct strbuf *sb, const struct inventory *inv, uint32_t machine)
+static void save_machine(struct strbuf *sb, const struct inventory *inv, uint32_t machine, bool own)
 {
 	const struct found_machine *m = &inv->machines.at[machine];
 	const unsigned kept = FOUND_IN_LIST | FOUND_HOSTNAME | FOUND_CONFIRMED | FOUND_ADDRESS |
@@ -41,9 +56,9 @@ static void save_machine(struct strbuf *sb, const struct inventory *inv, uint32_
 	char flags[16];
 
 	snprintf(flags, sizeof(flags), "%u", m->flags & kept);
-	add_line(sb, 7, (const char *const[]){
+	add_line(sb, 8, (const char *const[]){
 		"machine", inv->work->sources.at[m->source].kind->name, flags, m->name, m->host, m->number,
-		m->unconfirmed_name,
+		m->unconfirmed_name, own ? "" : "other",
 	});
 	for (uint32_t l = m->labels; l != NOTHING; l = inv->labels.at[l].next)
 		add_line(sb, 3, (const char *const[]){
@@ -81,13 +96,14 @@ static bool is_machine_saved(const struct inventory *inv, uint32_t machine)
 
 void save_members(struct inventory *inv)
 {
+	CLEANUP(free_pointer) bool *own = find_own_machines(inv);
 	struct strbuf sb = {0};
 
 	gather_replicas(inv);
 	sb_add(&sb, FIRST_LINE "\n");
 	for (uint32_t i = 0; i < inv->machines.len; i++)
 		if (is_machine_saved(inv, i))
-			save_machine(&sb, inv, i);
+			save_machine(&sb, inv, i, own[i]);
 	VEC_EACH(a, &inv->work->aliases)
 		if (is_machine_saved(inv, a->machine))
 			add_line(&sb, 3, (const char *const[]){
@@ -107,6 +123,7 @@ struct saved_machine {
 	unsigned flags;
 	size_t labels, end; /* its labels are from `labels` to `end` */
 	uint32_t machine;   /* in the inventory */
+	bool own;           /* see find_own_machines() */
 	bool missing;
 };
 struct saved_alias { const char *machine, *name; };
@@ -165,7 +182,7 @@ static void read_line(struct saved_members *all, const char *const *cells)
 		vec_push(&all->machines, (struct saved_machine){
 			.kind = cells[1], .flags = (unsigned)strtoul(cells[2] ? cells[2] : "0", NULL, 10),
 			.name = cells[3], .host = cells[4], .number = cells[5], .unconfirmed_name = cells[6],
-			.labels = all->labels.len, .end = all->labels.len, .machine = NOTHING,
+			.labels = all->labels.len, .end = all->labels.len, .machine = NOTHING, .own = !cells[7],
 		});
 	} else if (!strcmp(what, "label") && all->machines.len && cells[1] && cells[2]) {
 		vec_push(&all->labels, (struct saved_label){cells[1], cells[2]});
@@ -268,9 +285,10 @@ static uint32_t find_by_alias(const struct inventory *inv, const char *name)
 	return NOTHING;
 }
 
-/* Marks the machines that these exports lack. Returns whether they have any of the others. */
+/* Marks the machines that these exports lack. Returns whether they are of the same cluster. */
 static bool find_missing_machines(struct inventory *inv, struct saved_members *all)
 {
+	CLEANUP(free_pointer) bool *own = find_own_machines(inv);
 	bool same = false;
 
 	VEC_EACH(m, &all->machines) {
@@ -280,7 +298,7 @@ static bool find_missing_machines(struct inventory *inv, struct saved_members *a
 		if (m->machine == NOTHING && (m->machine = find_by_address(inv, all, m)) != NOTHING)
 			restore_name(inv, m->machine, m->name);
 		m->missing = m->machine == NOTHING;
-		if (m->missing)
+		if (m->missing || !m->own || !own[m->machine])
 			continue;
 		/* clusters can have machines with the same names, but not with the same addresses */
 		const char *host = inv->machines.at[m->machine].host;
