@@ -37,6 +37,9 @@ static const struct program_secrets {
 	{"docker env kubectl nerdctl oc podman sh ssh su sudo", "", ""},
 };
 
+/* People also give "USER:PASSWORD" to tools that don't take it, which then fail. */
+static const struct program_secrets any_tool = {"", "-u: --user: --username:", ""};
+
 static const struct program_secrets *secrets_of(const char *program)
 {
 	for (size_t i = 0; i < COUNT_OF(program_secrets); i++)
@@ -55,7 +58,7 @@ static char mark_of(const struct program_secrets *s, const char *option, size_t 
 			return at[listed] ? at[listed] : ' ';
 		at += strcspn(at, " ");
 	}
-	return '\0';
+	return s && *s->options && s != &any_tool ? mark_of(&any_tool, option, len) : '\0';
 }
 
 /* Returns whether an option, a variable or a parameter has a secret value, by its name. */
@@ -157,6 +160,9 @@ static const char *hide(struct arena *a, const char *word, size_t from, char mar
 
 	if (mark == ':' && !colon)
 		return word;
+	if (colon && is_listed("http https redis rediss valkey valkeys",
+	                       arena_strndup(a, word + from, (size_t)(colon - word) - from)))
+		return address_without_password(a, word); /* for some tools, -u is a URL */
 	return arena_printf(a, "%.*s" INSTEAD, (int)(colon ? colon + 1 - word : (ptrdiff_t)from), word);
 }
 
@@ -217,7 +223,8 @@ static const char *phrase_without_secrets(struct arena *a, const char *word)
 static const char *without_secret(struct arena *a, const char *program, const char *before,
                                   const char *word)
 {
-	const struct program_secrets *s = program ? secrets_of(program) : NULL;
+	const struct program_secrets *listed = program ? secrets_of(program) : NULL,
+	                             *s = listed ? listed : &any_tool;
 	char mark = mark_before(a, s, before, word);
 	size_t name = strspn(word, NAME_CHARACTERS);
 
@@ -581,6 +588,8 @@ static int read_words(struct filling *f)
 		size_t len = equals ? (size_t)(equals - word) : 0, p = 0;
 		struct strbuf name = {0};
 
+		if (len > strspn(word, NAME_CHARACTERS)) /* the password in an address has it */
+			equals = NULL;
 		if (equals && len == strlen(HOST) && !strncasecmp(word, HOST, len)) {
 			word = equals + 1;
 			equals = NULL;
@@ -626,7 +635,7 @@ static int read_via(struct filling *f)
 	if (!f->request->via)
 		return EXIT_OK;
 	if (!split_words(f->request->via, &f->c->arena, &words, &why) || !words.len)
-		return report_usage_error("--via '%s': %s", f->request->via, why);
+		return report_usage_error("--via: %s", why); /* its text can have a password */
 	for (size_t i = 0; i < words.len; i++) {
 		const char *word = words.at[i], *name = path_file_name(word);
 
@@ -666,11 +675,16 @@ static int fill_in(struct filling *f)
 	const char *line = first->line;
 
 	/* a word after "--" that can't belong to an option could be another command */
-	for (size_t i = 0; i < q->noptions; i++)
-		if (*q->options[i] != '-' &&
-		    (!i || *q->options[i - 1] != '-' || strchr(q->options[i - 1], '=')))
-			return report_usage_error("only options can follow '--', and '%s' is none",
-			                          q->options[i]);
+	for (size_t i = 0; i < q->noptions; i++) {
+		const char *word = q->options[i];
+
+		if (*word == '-' || (i && *q->options[i - 1] == '-' && !strchr(q->options[i - 1], '=')))
+			continue;
+		if (i || strpbrk(word, ":=")) /* it can be a password */
+			return report_usage_error("only options can follow '--', and word %zu after it is none",
+			                          i + 1);
+		return report_usage_error("only options can follow '--', and '%s' is none", word);
+	}
 	int status = read_words(f);
 	if (status == EXIT_OK)
 		status = read_via(f);
