@@ -252,6 +252,13 @@ void inventory_release(struct inventory *inv);
 /* Completes the inventory after all exports are read. Returns false if there are any errors. */
 bool inventory_finish(struct inventory *inv);
 /*
+ * Reports each kind of `inv` whose states none of `all` shows: a machine that was down counts as
+ * up. inventory_finish() does this, except with `in_file`.
+ */
+void inventory_report_unknown_states(const struct inventory *inv,
+                                     const struct inventory *const *all, size_t n,
+                                     struct diag_list *diags);
+/*
  * Returns the position of each shard in the exports. `ret` has room for shards.len - 1 positions.
  * Line 0 means that there is none. Call it after inventory_finish().
  */

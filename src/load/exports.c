@@ -29,6 +29,8 @@ struct export_contents {
 	struct inventory inv;
 	VEC(struct service_shards) services;
 	struct src_pos selected;   /* the last `from` that selects one of the services, or line 0 */
+	bool has_topology;         /* the topology is from these exports */
+	bool states_checked;
 };
 
 struct imported_export {
@@ -248,6 +250,23 @@ static bool find_contents(struct loader *l, struct imported_export *t, const str
 	return ok;
 }
 
+/* Notes once if neither these exports nor those of the topology show which machines were down. */
+static void check_states(struct loader *l, const struct imported_export *t)
+{
+	CLEANUP(vec_release) VEC(const struct inventory *) all = {0};
+	CLEANUP(diag_release) struct diag_list diags = {0};
+
+	if (t->contents->states_checked)
+		return;
+	t->contents->states_checked = true;
+	VEC_EACH(contents, &l->cached_contents)
+		if (*contents == t->contents || (*contents)->has_topology)
+			vec_push(&all, &(*contents)->inv);
+	inventory_report_unknown_states(&t->contents->inv, all.at, all.len, &diags);
+	VEC_EACH(d, &diags.all)
+		forward_diag(l, t, d);
+}
+
 /* ---- filters and parameters ---- */
 
 static bool is_service_selected(const struct imported_export *t, uint32_t service)
@@ -384,8 +403,11 @@ struct imported_export *import_exports(struct loader *l, bool topology, struct s
 		import_release(t);
 		return NULL;
 	}
-	if (!topology)
+	t->contents->has_topology |= topology;
+	if (!topology) {
+		check_states(l, t);
 		store_service_settings(l, t);
+	}
 	return t;
 }
 
