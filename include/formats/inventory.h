@@ -158,6 +158,8 @@ struct found_service {
 	/* service to merge it into, unless --per asks for separate ones; or NULL */
 	const char *merge_into;
 	const char *system;      /* or NULL */
+	/* final: systems that it can't have, separated by spaces; or NULL */
+	const char *rules_out;
 	const char *comment;     /* or NULL */
 	VEC(struct found_setting) settings;
 	struct src_pos pos;

@@ -305,6 +305,19 @@ static void store_settings(struct loader *l, const struct found_service *s)
 	}
 }
 
+static void store_system(struct loader *l, const struct found_service *s)
+{
+	const struct exported_system *last = l->exported_systems;
+	const uint32_t service = (uint32_t)l->services.len;
+
+	if (!s->rules_out || (last && last->service == service && last->rules_out == s->rules_out))
+		return;
+	const struct exported_system own = {
+		last, service, arena_strdup(&l->arena, s->system), s->rules_out, s->pos,
+	};
+	l->exported_systems = arena_copy(&l->arena, &own, sizeof(own));
+}
+
 static void store_service_settings(struct loader *l, const struct imported_export *t)
 {
 	const struct inventory *inv = &t->contents->inv;
@@ -321,6 +334,7 @@ static void store_service_settings(struct loader *l, const struct imported_expor
 		any = shards->taken = true;
 		vec_push(&l->taken_services, arena_strdup(&l->arena, found->name));
 		store_settings(l, found);
+		store_system(l, found);
 	}
 	if (t->service.text)
 		t->contents->selected = t->pos;

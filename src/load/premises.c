@@ -272,6 +272,25 @@ static void find_missing(struct loader *l, struct service *s, const struct syste
 	s->assumes = ARENA_MOVE(&l->builder.model->arena, &missing, &s->nassumes);
 }
 
+/* ---- systems of exports ---- */
+
+/* Warns of services whose exports show another kind of replication than the file. */
+static void warn_of_other_systems(struct loader *l)
+{
+	for (const struct exported_system *e = l->exported_systems; e; e = e->next) {
+		const struct service *s = e->service < l->services.len ? &l->services.at[e->service] : NULL;
+		const struct embedded *own = s ? builtin_of(l, s) : NULL;
+
+		if (!own ||
+		    (strcmp(e->rules_out, own->name) != 0 && !is_listed_name(e->rules_out, own->name)))
+			continue;
+		struct diag *d = diag_add(l->errors.diags, load_codes[DIFFERS_FROM_EXPORT].code,
+		                          SEVERITY_WARNING, s->pos, "'system' is %s, but %s in the export",
+		                          shown(l, s->sem.system), e->name);
+		load_error_also(d, e->pos, "shown here");
+	}
+}
+
 void find_premises(struct loader *l)
 {
 	/* Neighbors often have the same system. */
@@ -286,6 +305,7 @@ void find_premises(struct loader *l)
 		l->services.at[i].regional |=
 			l->builtins[i] && system_has_keyword(l->builtins[i], "regional");
 	}
+	warn_of_other_systems(l);
 	for (size_t i = 0; i < l->services.len && !is_at(l, EVENT_STOP); i++) {
 		struct service *s = &l->services.at[i];
 		const struct system *system =
