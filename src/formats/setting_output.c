@@ -144,6 +144,8 @@ static bool read_value(struct slice text, const struct assumed_setting *a,
 	copy_until(text, "", ret);
 	for (size_t i = 1; i < sizeof(ends) / sizeof(*ends) && strpbrk(ret, "=;|\"{}"); i++)
 		copy_until(text, ends[i], ret);
+	if (*ret && ret[strlen(ret) - 1] == ',') /* of JSON with a line for each key */
+		ret[strlen(ret) - 1] = '\0';
 	if (!strcmp(a->expect[0], "false") && is_expected_setting(a, NULL) &&
 	    !setting_value_fits("true", ret, NULL))
 		strcpy(ret, "true"); /* a flag without a value is on */

@@ -156,6 +156,21 @@ static void report_unknown_services(const struct model *m, const struct source *
 	}
 }
 
+/* Results would otherwise rest on the usual value without a word. */
+static void report_unused_setting(struct exports *e, const struct assumed_setting *a,
+                                  const struct setting_in_output *is, uint16_t file)
+{
+	CLEANUP(sb_release) struct strbuf expected = {0};
+	const struct src_pos pos = {is->line, is->col, pos_width(strlen(a->names[0])), file};
+
+	sb_add_expected_setting(&expected, a->expect[0]);
+	struct diag *d = diag_add(&e->diags, "FL096", SEVERITY_WARNING, pos,
+	                          "'%s' is %s, which can't be imported, so results are those for %s",
+	                          a->names[0], *is->value ? is->value : "empty", sb_text(&expected));
+	if (!a->fixed)
+		diag_hint(&e->diags, d, "set '%s' in a placement file", a->set_by ? a->set_by : a->names[0]);
+}
+
 static void take_setting(struct exports *e, struct found_service *s, const struct model *m,
                          uint32_t service, const struct assumed_setting *a)
 {
@@ -163,9 +178,15 @@ static void take_setting(struct exports *e, struct found_service *s, const struc
 		const struct source *output = *setting;
 		struct setting_in_output is;
 
-		find_setting_in_output(output->text, output->len, m, service, a, &is);
-		if (!is.line || !is_valid_setting(s, a->names[0], is.value))
+		enum setting_answer answer =
+			find_setting_in_output(output->text, output->len, m, service, a, &is);
+		if (!is.line)
 			continue;
+		if (!is_valid_setting(s, a->names[0], is.value)) {
+			if (answer == SETTING_DIFFERS)
+				report_unused_setting(e, a, &is, output->file);
+			continue;
+		}
 		vec_push(&s->settings, (struct found_setting){
 			.key = arena_strdup(&e->inv.arena, a->names[0]),
 			.value = arena_strdup(&e->inv.arena, is.value)});
