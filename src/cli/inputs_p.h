@@ -82,8 +82,8 @@ struct inputs {
 
 /*
  * Adds a file, or all *.yaml and *.yml files in a directory and its subdirectories, sorted. Skips
- * hidden files, links to directories, FIFOs and devices. Returns an exit status, after a message if
- * there was an error.
+ * hidden files, links to directories, FIFOs, devices, and links that leave the repository, or
+ * without one the directory. Returns an exit status, after a message if there was an error.
  */
 int inputs_add(struct inputs *in, const char *word);
 /* Combines the exports that the user named into one input, because they describe one cluster. */

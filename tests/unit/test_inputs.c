@@ -59,6 +59,38 @@ static void write_text(const char *dir, const char *name, const char *text, char
 }
 
 /* All exports in the arguments belong to one cluster. */
+static size_t count_inputs(const char *word)
+{
+	struct inputs in = {0};
+
+	assert_int_equal(inputs_add(&in, word), 0);
+	size_t n = in.all.len;
+	inputs_release(&in);
+	return n;
+}
+
+static void a_link_to_the_outside__is_only_followed_by_name(void **state)
+{
+	char dir[] = "/tmp/test_inputs-XXXXXX", outside[64], git[64], inner[64], link[80];
+
+	(void)state;
+	assert_non_null(mkdtemp(dir));
+	write_text(dir, "outside.yaml", "faultline: 1\n", outside);
+	snprintf(inner, sizeof(inner), "%s/inner", dir);
+	snprintf(link, sizeof(link), "%s/link.yaml", inner);
+	assert_int_equal(mkdir(inner, 0700), 0);
+	assert_int_equal(symlink("../outside.yaml", link), 0);
+	assert_int_equal(count_inputs(inner), 0);
+	assert_int_equal(count_inputs(link), 1);
+	write_text(dir, ".git", "", git); /* now both are in one repository */
+	assert_int_equal(count_inputs(inner), 1);
+	unlink(git);
+	unlink(link);
+	unlink(outside);
+	rmdir(inner);
+	rmdir(dir);
+}
+
 static void exports__are_one_input(void **state)
 {
 	static const struct { const char *name, *text; } files[] = {
@@ -117,6 +149,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_fifo_in_a_directory__is_passed_over_and_one_named_is_not),
 		cmocka_unit_test(a_dangling_link__is_an_input),
+		cmocka_unit_test(a_link_to_the_outside__is_only_followed_by_name),
 		cmocka_unit_test(exports__are_one_input),
 		cmocka_unit_test(a_pipe__is_read_once),
 	};
