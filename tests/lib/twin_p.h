@@ -315,14 +315,15 @@ bool twin_promote(const struct shard_facts *s, struct config *c, const struct ru
 /* Returns live voters that are in sync, or all live voters with rebuild: 0. */
 set twin_candidates(const struct shard_facts *s, const struct basis *b, set live);
 bool twin_writes_from(const struct search *f, uint32_t i, bool promoting);
-bool twin_keeps_leader(const struct search *f);
+bool twin_keeps_leader(const struct search *f, uint32_t i);
+bool twin_shares_coordinator(const struct search *f, uint32_t i);
 /* Returns one of them that can write, with a promotion if necessary, or NOBODY. */
-uint32_t twin_writer(const struct search *f, set among);
+uint32_t twin_writer(const struct search *f, set candidates, set copies);
 /*
  * Returns a candidate that can write, or a copy after a promotion, also with the fallback's
  * expressions. Returns NOBODY if there is none.
  */
-uint32_t twin_find_writer(const struct search *f);
+uint32_t twin_find_writer(const struct search *f, set among);
 uint32_t twin_next_leader(const struct config *c, uint32_t leader, set write_set, set live);
 /* After a promotion, enough voters must be up, in-sync or not. */
 enum answer twin_can_write_promoted(const struct shard_facts *s, const struct rules *r, const struct config *c);

@@ -262,11 +262,35 @@ set twin_candidates(const struct shard_facts *s, const struct basis *b, set live
 	return live & in_role(&b->config, ROLE_VOTER) & (s->sem->min_fragments ? b->write_set : ~(set)0);
 }
 
-/* With coordinator: decides, a leader that it reaches isn't replaced. */
-bool twin_keeps_leader(const struct search *f)
+/* With coordinator: decides, a leader that it reaches isn't replaced by replica i. */
+bool twin_keeps_leader(const struct search *f, uint32_t i)
 {
-	return f->s->sem->coordinator == COORDINATOR_DECIDES && f->s->sem->has_leader && has_coordinator(f->s)
-	       && has(f->sc->live, f->b->leader) && !f->sc->from[f->b->leader].left.frozen;
+	const struct sight *leader = &f->sc->from[f->b->leader];
+
+	if (f->s->sem->coordinator != COORDINATOR_DECIDES || !f->s->sem->has_leader || i == f->b->leader
+	    || !has(f->sc->live, f->b->leader) || leader->left.frozen)
+		return false;
+	return has_coordinator(f->s)
+	       || (has(leader->meets, i) && !leader->left.no_writes && leader->domains >= f->sc->from[i].domains);
+}
+
+/* A standby doesn't take over if it meets the leader at their coordinator. */
+bool twin_shares_coordinator(const struct search *f, uint32_t i)
+{
+	const struct sight *leader = &f->sc->from[f->b->leader];
+
+	return has_coordinator(f->s) && !leader->left.frozen && has(leader->meets, i);
+}
+
+/* A leader stays if it has the votes, or if only an operator replaces it. */
+static bool members_keep_leader(const struct search *f)
+{
+	struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[f->b->leader], f->stuck);
+
+	return f->s->sem->has_leader && has(twin_candidates(f->s, f->b, f->sc->live), f->b->leader)
+	       && (f->s->sem->failover == FAILOVER_OPERATOR
+	           || (twin_elects(f->s) && !r.sight.left.no_writes && !r.sight.left.frozen
+	               && has_votes(f->s, &r, &f->b->config)));
 }
 
 bool twin_writes_from(const struct search *f, uint32_t i, bool promoting)
@@ -274,9 +298,6 @@ bool twin_writes_from(const struct search *f, uint32_t i, bool promoting)
 	struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
 	struct config c = f->b->config;
 	bool writes = twin_can_write(f->s, &r, &c, f->b->write_set) != ANSWER_NO;
-
-	if (i != f->b->leader && twin_keeps_leader(f))
-		return false;
 
 	return promoting ? !writes && twin_promote(f->s, &c, &r) : writes;
 }
@@ -290,37 +311,44 @@ static uint32_t first_writer(const struct search *f, set who, bool promoting)
 		found = f->b->leader;
 	for (uint32_t i = 0; i < f->s->n; i++)
 		if (has(who, i) && (found == NOBODY || f->sc->from[i].domains > f->sc->from[found].domains)
+		    && !twin_keeps_leader(f, i) && (i == f->b->leader || !members_keep_leader(f))
 		    && twin_writes_from(f, i, promoting))
 			found = i;
 	return found;
 }
 
-/* Prefers replicas that can write without a promotion. */
-uint32_t twin_writer(const struct search *f, set among)
+/* Returns the first of two writers. If no votes elect the leader, a larger side comes before it. */
+static uint32_t better_writer(const struct search *f, uint32_t first, uint32_t later)
 {
-	uint32_t i = first_writer(f, among, false);
+	if (first == NOBODY || later == NOBODY)
+		return first == NOBODY ? later : first;
+	bool larger = f->sc->from[later].domains > f->sc->from[first].domains;
 
-	return i == NOBODY ? first_writer(f, among, true) : i;
+	return larger && f->s->sem->has_leader && !twin_elects(f->s) ? later : first;
 }
 
-/* Prefers candidates, then any other live copy that can be promoted. */
-static uint32_t writer_or_copy(const struct search *f)
-{
-	uint32_t i = twin_writer(f, twin_candidates(f->s, f->b, f->sc->live));
-
-	return i == NOBODY ? first_writer(f, f->sc->live & members_with(&f->b->config, IS_COPY), true) : i;
-}
-
-/* The same with the expressions in use, then with the fallback's. */
-uint32_t twin_find_writer(const struct search *f)
+/*
+ * Prefers candidates that can write without a promotion, then with one, then `copies` with one. Tries
+ * the expressions in use, then the fallback's.
+ */
+uint32_t twin_writer(const struct search *f, set candidates, set copies)
 {
 	struct search own = *f;
-	uint32_t i;
+	uint32_t i = NOBODY;
 
-	own.q = twin_quorums_of(f->s, f->b->fallback);
-	i = writer_or_copy(&own);
-	own.q = twin_quorums_of(f->s, true);
-	return i == NOBODY && f->s->sem->has_fallback && !f->b->fallback ? writer_or_copy(&own) : i;
+	for (int k = 0; k < (f->s->sem->has_fallback && !f->b->fallback ? 2 : 1); k++) {
+		own.q = twin_quorums_of(f->s, k || f->b->fallback);
+		i = better_writer(f, i, first_writer(&own, candidates, false));
+		i = better_writer(f, i, first_writer(&own, candidates, true));
+		i = better_writer(f, i, first_writer(&own, copies, true));
+	}
+	return i;
+}
+
+uint32_t twin_find_writer(const struct search *f, set among)
+{
+	return twin_writer(f, among & twin_candidates(f->s, f->b, f->sc->live),
+	                   among & f->sc->live & members_with(&f->b->config, IS_COPY));
 }
 
 /* Returns the replica with the best reads. Prefers the leader, then the order of the file. */
@@ -350,8 +378,11 @@ static uint32_t viewer_of(const struct shard_facts *s, const struct scene *sc, c
 {
 	struct search own = {s, sc, b, twin_quorums_of(s, b->fallback), stuck, 0};
 	const set levels[] = {twin_candidates(s, b, sc->live), sc->live & members_with(&b->config, IS_COPY), sc->live};
-	uint32_t i = twin_find_writer(&own);
+	uint32_t i = twin_find_writer(&own, ~(set)0);
 
+	if (s->sem->has_leader && i != NOBODY && has(sc->from[i].reach, b->leader)
+	    && twin_find_writer(&own, only(b->leader)) != NOBODY)
+		return b->leader;
 	for (size_t k = 0; k < 3 && i == NOBODY; k++)
 		i = best_reader(&own, levels[k]);
 	return i == NOBODY ? 0 : i;
@@ -1651,6 +1682,17 @@ static void prefer_members_that_stayed(struct judging *h, struct basis *b)
 	h->outrun = has(h->v.r.sight.live, h->before.leader);
 }
 
+/* Returns whether a partition separates replicas, or gives them different dependencies. */
+static bool sights_differ(const struct judging *h)
+{
+	const struct sight *from = h->sc.from;
+
+	for (uint32_t i = 0; i < h->s->n; i++)
+		if (size_of(from[i].reach) < h->s->n || memcmp(&from[i].left, &from[0].left, sizeof(from[0].left)) != 0)
+			return true;
+	return false;
+}
+
 static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 {
 	struct basis *b = &g->now;
@@ -1667,6 +1709,13 @@ static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 	h->elected_early = elects_early(h, b);
 	if (h->answers.writes == ANSWER_NO && !h->elected_early)
 		return;
+	/* writes were counted from the viewer */
+	if (h->s->sem->has_leader && h->answers.writes != ANSWER_NO && !h->accepted && !h->unclean && !h->overwritten
+	    && !h->restored && b->leader != h->v.viewer && sights_differ(h)
+	    && has(h->v.r.sight.live & b->write_set & in_role(&b->config, ROLE_VOTER), h->v.viewer)) {
+		b->leader = h->v.viewer;
+		b->chosen = h->t->step;
+	}
 	transfer_leadership(b, b->write_set, h->v.r.sight.live, h->t->step);
 	prefer_members_that_stayed(h, b);
 }

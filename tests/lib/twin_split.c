@@ -128,13 +128,13 @@ static void add_splinters(const struct search *f, struct parties *ps, set others
 		bool candidate = has(twin_candidates(f->s, f->b, f->sc->live), i);
 		struct party p;
 
-		if (!has(f->sc->live, i) || has(live_members_seen_by_all(f, ps), i) || (i != leader && twin_keeps_leader(f))
+		if (!has(f->sc->live, i) || has(live_members_seen_by_all(f, ps), i) || twin_keeps_leader(f, i)
 		    || !side_writes(f, i, &p))
 			continue;
 		if (candidate ? disjoint_from_all(f, ps, &p)
 		              : f->s->sem->has_leader && f->b->config.roles[i] == ROLE_STANDBY && !has(others, i)
 		                    && p.verdict.config.roles[i] == ROLE_VOTER && has(f->sc->live, leader)
-		                    && !has(live_members_seen_by(f, i), leader))
+		                    && !has(live_members_seen_by(f, i), leader) && !twin_shares_coordinator(f, i))
 			ps->at[ps->n++] = p;
 	}
 }
@@ -156,11 +156,7 @@ static void follow_rival(const struct search *f, struct parties *ps, struct basi
 	uint32_t i;
 
 	own.b = rival;
-	own.q = twin_quorums_of(f->s, rival->fallback);
-	i = twin_writer(&own, may);
-	own.q = twin_quorums_of(f->s, true);
-	if (i == NOBODY && f->s->sem->has_fallback && !rival->fallback)
-		i = twin_writer(&own, may);
+	i = twin_writer(&own, may, 0);
 	if (i != NOBODY && side_writes(&own, i, &ps->at[ps->n]))
 		*rival = ps->at[ps->n++].settled;
 }
@@ -354,7 +350,7 @@ static uint32_t side_to_judge(const struct shard_step_input *t, struct shard_con
 	for (uint32_t k = 0; k <= g->nrivals; k++) {
 		struct search f = {t->s, sc, side_at(g, k), NULL, g->stuck, t->step};
 
-		if (twin_find_writer(&f) != NOBODY)
+		if (twin_find_writer(&f, ~(set)0) != NOBODY)
 			return k;
 	}
 	return 0;

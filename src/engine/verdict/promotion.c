@@ -232,7 +232,7 @@ void update_in_sync_members(const struct shard_class *k, uint8_t *members, const
 
 /* ---- leadership ---- */
 
-static bool can_lead(const uint8_t *members, const uint8_t *set, const uint8_t *faults, uint16_t i)
+bool is_electable(const uint8_t *members, const uint8_t *set, const uint8_t *faults, uint16_t i)
 {
 	return member_role(members[i]) == ROLE_VOTER && is_live(faults, i) &&
 	       (set[i] & MEMBER_IN_SYNC);
@@ -243,10 +243,10 @@ uint16_t next_leader(const struct shard_class *k, const uint8_t *members, const 
 {
 	uint16_t any = 0;
 
-	if (can_lead(members, set, faults, leader))
+	if (is_electable(members, set, faults, leader))
 		return leader;
 	for (uint16_t i = 0; i < k->n; i++)
-		if (can_lead(members, set, faults, i))
+		if (is_electable(members, set, faults, i))
 			return i;
 	return next_in_role(k, members, faults, ROLE_VOTER, true, &any) ? any : leader;
 }

@@ -370,6 +370,8 @@ void update_electorate(const struct shard_class *k, uint8_t *members, const uint
  * voter of its own shard.
  */
 void update_in_sync_members(const struct shard_class *k, uint8_t *members, const uint8_t *faults);
+/* Returns whether it is a voter that is up, and in sync according to `set`. */
+bool is_electable(const uint8_t *members, const uint8_t *set, const uint8_t *faults, uint16_t i);
 /*
  * Returns the next leader: the old one if it is up and in sync according to `set`, or else the
  * first such voter, or else the first voter that is up, or else the old one.

@@ -92,12 +92,49 @@ typedef bool (*viewpoint_fn)(const struct eval *ev, const uint8_t *members, uint
 /* A kind of replica that can write for a side, and how. */
 struct write_option { viewpoint_fn may; enum write_path means; };
 
-/* With `coordinator: decides`, the coordinator keeps a leader that it reaches. */
-static bool keeps_leader(const struct eval *ev, uint16_t leader)
+static uint8_t side_rank(const struct eval *ev, uint16_t i)
 {
-	return ev->class->sem->coordinator == COORDINATOR_DECIDES && ev->class->sem->has_leader &&
-	       ev->class->can_freeze && ev->partition && is_live(ev->faults_real, leader) &&
-	       reaches_coordinator(ev, leader);
+	return ev->partition ? ev->partition->rank[ev->partition->part_of[i]] : 0;
+}
+
+/* Returns whether its dependencies let the replica write, and change the members. */
+static bool has_dependencies(const struct eval *ev, uint16_t i)
+{
+	return !(ev->partition->limits[ev->partition->part_of[i]] & (LIMIT_NO_WRITES | LIMIT_FROZEN));
+}
+
+/*
+ * With `coordinator: decides`, the coordinator keeps a leader that it reaches, so replica i doesn't
+ * replace it. One that isn't in the file is where both meet, unless i reaches more domains.
+ */
+static bool coordinator_keeps(const struct eval *ev, uint16_t leader, uint16_t i)
+{
+	if (ev->class->sem->coordinator != COORDINATOR_DECIDES || !ev->class->sem->has_leader ||
+	    !ev->partition || i == leader || !is_live(ev->faults_real, leader))
+		return false;
+	if (ev->class->can_freeze)
+		return reaches_coordinator(ev, leader);
+	return separation(ev->partition, i, leader) != SEPARATED && has_dependencies(ev, leader) &&
+	       side_rank(ev, leader) <= side_rank(ev, i);
+}
+
+/*
+ * Returns whether the members keep their leader, even if it can't write: it has their votes, or
+ * only an operator replaces it.
+ */
+static bool members_keep_leader(struct eval *ev, const struct evaluated_side *side)
+{
+	const struct semantics *sem = ev->class->sem;
+	struct vote_scope scope = {ev->class, ev->quorum_levels, side->members};
+
+	if (!sem->has_leader || !ev->partition || !is_candidate(ev, side->members, side->leader))
+		return false;
+	if (sem->failover == FAILOVER_OPERATOR)
+		return true;
+	view_from(ev, side->leader);
+	struct criteria criteria = criteria_of_side(ev, side);
+	return semantics_elect_leader(sem) && has_dependencies(ev, side->leader) &&
+	       has_votes(&scope, &criteria);
 }
 
 static bool can_write_as(struct eval *ev, const struct evaluated_side *side, uint16_t i,
@@ -106,14 +143,10 @@ static bool can_write_as(struct eval *ev, const struct evaluated_side *side, uin
 	uint8_t members[MAX_REPLICAS];
 
 	return !(taken && taken[i]) && option.may(ev, side->members, i) &&
-	       (i == side->leader || !keeps_leader(ev, side->leader)) &&
+	       !coordinator_keeps(ev, side->leader, i) &&
+	       (i == side->leader || !members_keep_leader(ev, side)) &&
 	       can_write_from(ev, i, side, members, option.means == WRITES_AFTER_PROMOTION) ==
 	           option.means;
-}
-
-static uint8_t side_rank(const struct eval *ev, uint16_t i)
-{
-	return ev->partition ? ev->partition->rank[ev->partition->part_of[i]] : 0;
 }
 
 /*
@@ -144,20 +177,30 @@ enum { CANDIDATE_OPTIONS = 2, WRITE_OPTIONS };
 
 /*
  * Returns the replica that writes for a side, or NO_VIEWPOINT. Tries the fallback mode last. Those
- * that are `taken` (nonzero, one byte for each replica) don't count.
+ * that are `taken` (nonzero, one byte for each replica) don't count. If no votes elect the leader,
+ * a side with a lower rank comes first, even if it needs a promotion or the fallback mode.
  */
 static uint16_t find_writer(struct eval *ev, struct evaluated_side *side, int noptions,
                             const uint8_t *taken)
 {
+	bool by_rank = ev->class->sem->has_leader && !semantics_elect_leader(ev->class->sem);
+	struct evaluated_side tried = *side;
+	uint16_t found = NO_VIEWPOINT;
+
 	do
 		for (int k = 0; k < noptions; k++) {
-			uint16_t i = first_writer(ev, side, write_options[k], taken);
+			uint16_t i = first_writer(ev, &tried, write_options[k], taken);
 
-			if (i != NO_VIEWPOINT)
+			if (i == NO_VIEWPOINT ||
+			    (found != NO_VIEWPOINT && side_rank(ev, i) >= side_rank(ev, found)))
+				continue;
+			found = i;
+			*side = tried;
+			if (!by_rank || !side_rank(ev, i))
 				return i;
 		}
-	while (try_fallback(ev, side));
-	return NO_VIEWPOINT;
+	while (try_fallback(ev, &tried));
+	return found;
 }
 
 /* Returns the replica that reads best. Prefers the leader, then the listed order. */
@@ -190,6 +233,17 @@ static uint16_t best_viewpoint(struct eval *ev, const uint8_t *members, uint16_t
 	                                   quorums_of(ev->class, ev->fallback), NO_VIEWPOINT};
 	struct evaluated_side side = own;
 	uint16_t i = find_writer(ev, &side, WRITE_OPTIONS, NULL);
+
+	/* a replica that reaches the leader only replaces it if the leader can't write in any way */
+	if (ev->class->sem->has_leader && i != NO_VIEWPOINT && i != leader && reaches(ev, i, leader)) {
+		uint8_t others[MAX_REPLICAS];
+
+		memset(others, true, ev->class->n);
+		others[leader] = false;
+		side = own;
+		if (find_writer(ev, &side, WRITE_OPTIONS, others) == leader)
+			return leader;
+	}
 	for (size_t k = 0; k < COUNT_OF(readers) && i == NO_VIEWPOINT; k++)
 		i = best_reader(ev, &own, readers[k]);
 	return i;
@@ -333,11 +387,17 @@ static bool belongs_to_other(const struct eval *ev, const struct evaluated_side 
 	return false;
 }
 
-/* Returns whether a standby takes over because it can't reach the leader, which is up. */
+/*
+ * Returns whether a standby takes over because it can't reach the leader, which is up. It doesn't
+ * if both reach the same coordinator.
+ */
 static bool may_take_over(const struct eval *ev, const struct evaluated_side *side, uint16_t i)
 {
+	bool coordinated = ev->class->can_freeze && reaches_coordinator(ev, side->leader) &&
+	                   separation(ev->partition, i, side->leader) == MEET_ELSEWHERE;
+
 	return ev->class->sem->has_leader && member_role(side->members[i]) == ROLE_STANDBY &&
-	       is_live(ev->faults_real, side->leader) && !reaches(ev, i, side->leader) &&
+	       is_live(ev->faults_real, side->leader) && !reaches(ev, i, side->leader) && !coordinated &&
 	       !belongs_to_other(ev, side, i);
 }
 
@@ -347,8 +407,7 @@ static enum write_path can_write_independently(struct eval *ev, uint16_t i,
 {
 	bool candidate = is_candidate(ev, side->members, i);
 
-	if ((!candidate && !may_take_over(ev, side, i)) ||
-	    (i != side->leader && keeps_leader(ev, side->leader)))
+	if ((!candidate && !may_take_over(ev, side, i)) || coordinator_keeps(ev, side->leader, i))
 		return CANT_WRITE;
 	enum write_path means = can_write_from(ev, i, side, members, true);
 	if (!means && try_fallback(ev, side))
