@@ -18,9 +18,9 @@ const char *effect_why(enum effect e)
 	static const char *const why[EFFECTS] = {
 		[EFFECT_ALREADY] = "it is in that state already",
 		[EFFECT_KILLED] = "it is already killed, so shutting it down has no effect",
-		[EFFECT_NO_MARK] = "it was not killed or drained itself",
+		[EFFECT_NO_MARK] = "it was not killed, drained or slowed down itself",
 		[EFFECT_NOT_NEEDED] = "writes already work",
-		[EFFECT_NOT_ENOUGH] = "too few replicas are up to recover from",
+		[EFFECT_NOT_ENOUGH] = "too few replicas are up to recover from, or none of them may lead",
 		[EFFECT_NO_CUT] = "there is no such partition to undo",
 		[EFFECT_TOO_MANY] = "too many network partitions",
 		[EFFECT_NO_DRAIN] = "nothing runs on it; it only connects other domains",

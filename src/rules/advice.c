@@ -450,7 +450,7 @@ static bool has_unlocated(const struct check *c, uint32_t shard)
 	const struct survive_goal *goal = c->context;
 	uint32_t n = shard_size(c->m, shard);
 
-	for (uint32_t i = 0; i < n && n >= goal->min_replicas; i++) {
+	for (uint32_t i = 0; i < n && shard_copies(c->m, shard) >= goal->min_replicas; i++) {
 		domain_id d = domain_at_level(c->m, shard_places(c->m, shard)[i],
 		                              goal->steps[0].terms[0].level);
 

@@ -26,6 +26,7 @@ leader: none
 remote: {outside: $other_region, role: standby}
 failover: "$(number($other_region) ? auto : manual)"
 fencing: "$(number($other_region) ? quorum : operator)"
+after_split: discard              # the old region is rebuilt from the new one
 operator: "$(number($other_region) ? 0s : 30m)"
 promote: "$(number($other_region) ? 0s : 60s)"
 relay: region

@@ -42,6 +42,7 @@ write: $bricks
 read: $bricks
 read_from: one                    # one brick
 fencing: $sides
+after_split: discard              # of a file that both sides have changed, one version is kept
 ack: insync                       # bricks that respond; these mark the others as stale
 leader: none
 failover: none                    # a person promotes the secondary of geo-replication

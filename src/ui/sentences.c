@@ -432,7 +432,9 @@ static void word_sides(struct ui *ui, int wording)
 	sb_addf(&text, "%s sides %s", two ? "both" : "several",
 	        !leaders ? "accept writes" : two ? "have a leader" : "have leaders");
 	if (!leaders && wording < 3)
-		sb_add(&text, ", which are merged when the partition heals");
+		sb_add(&text, shard_semantics(ui->m, s->shard)->discards_side ?
+		                  ", and only those of one side are kept" :
+		                  ", which are merged when the partition heals");
 	for (unsigned i = 0; leaders && i < s->count && wording < 3; i++)
 		sb_add_phrase(&text, ui->m, "%s{place %u} on side %u", i ? ", " : ": ", s->leaders[i], i + 1);
 	if (wording >= 2 && text.text[0] == 'b')

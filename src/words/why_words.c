@@ -652,17 +652,17 @@ static void add_replicas_up(struct strbuf *sb, const struct shard_why *w)
 /* Adds "split brain: the sides of n1, n2 and n3", which have the names of leaders or members. */
 static void add_split(struct strbuf *sb, const struct shard_why *w)
 {
-	bool leader = semantics_of(w)->has_leader;
+	bool loses = semantics_of(w)->discards_side;
 	uint32_t n = w->outcome.sides, named = n > SIDES_NAMED ? SIDES_NAMED - 1 : n;
 	place_id places[SIDES_NAMED] = {0};
 
 	for (uint32_t i = 0; i < named; i++)
 		places[i] = shard_places(w->model, w->shard)[w->speakers[i]];
-	sb_add(sb, leader ? "split brain: the sides of " : "diverged: the sides of ");
+	sb_add(sb, loses ? "split brain: the sides of " : "diverged: the sides of ");
 	sb_add_list_of(sb, w->model, places, n, named, sb_add_place);
 	sb_add(sb, named < n && w->more_sides ? " (further sides are not tracked)" : "");
-	sb_add(sb, leader ? " each accept writes; when the partition heals, only one side's writes are kept; "
-	                  : " each accept writes, and merge them when the partition heals; ");
+	sb_add(sb, loses ? " each accept writes; when the partition heals, only one side's writes are kept; "
+	                 : " each accept writes, and merge them when the partition heals; ");
 }
 
 /* ---- events of the last step ---- */

@@ -73,8 +73,8 @@
   actions: [cut n1 e1 and cut n1 e2 and cut n1 e3]
   differs: pause
   reason: >-
-    If only the primary is cut off from etcd, it stops, and a standby is promoted. The program says that nothing changes,
-    because it does not know which members reach etcd.
+    If only the primary is cut off from etcd, it accepts writes until it gives up the leader lock, so they paused for only
+    12 s. The program says 40 s, as after its failure.
 - system: redis-cluster
   differs: writes reads
   sign: restarted replica
@@ -284,8 +284,8 @@
     - isolate n1 then drain n2 then kill n3 n4 then heal n2 n4 then kill n2 and heal n3
   differs: reads data
   reason: >-
-    An isolated leader still serves old records to consumers that reach it. The program says that nothing can be read,
-    because no replica with the newest records is up.
+    An isolated leader still serves old records to consumers that reach it. If the other replicas have failed,
+    the program says that nothing can be read, because no replica with the newest records is up.
 - system: kafka
   actions:
     - drain n3 then drain n2 n4 n5
@@ -367,13 +367,14 @@
   differs: data
   reason: >-
     A write with ANY can be missing while the node that keeps it for the copies can't send it, and is lost if that node fails
-    before it has written it to disk. The program treats ANY as ONE, and says that nothing is lost.
+    before it has written it to disk. The program treats ANY as ONE, and says that nothing is lost if that node has
+    no copy.
 - system: cassandra
   actions: [drain n1 n2 n3 then heal n1 n2 n3 then kill n1 n2 n3 then heal n1 n2]
   differs: data
   reason: >-
     With expired hints, the writes that a node accepts alone while the others start stay only on that node. The program says
-    that the others have them.
+    that the others have them, unless clients write with ONE.
 - system: bookkeeper
   actions: [kill n1 then kill n2 then heal n1, kill n1 n2 then heal n1 n2]
   differs: pause

@@ -306,6 +306,8 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_addf(sb, "    elect_after_cut: 50s\n    detect_slow: %s\n", r->state & 1 ? "40s" : "1ms");
 	if (plays(p, PLAY_REBOOT) && rng_percent(r, 30))
 		sb_add(sb, "    after_crash: rejoins\n");
+	if (plays(p, PLAY_RETURN) && r->state % 3 == 0)
+		sb_add(sb, "    after_split: discard\n");
 	if (plays(p, PLAY_CONFIRM) && rng_percent(r, 20))
 		sb_add(sb, rng_percent(r, 70) ? "    confirm: chosen\n" : "    confirm: each-other\n");
 	if (plays(p, PLAY_HANDOVER) && rng_percent(r, 60))

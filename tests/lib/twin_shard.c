@@ -1880,7 +1880,7 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->running = h->sc.up & ~g->empty & ~g->starting & ~g->waiting & ~g->behind & ~h->sc.paused;
 	g->present |= filled;
 	/* one side of a split brain with a leader will be discarded */
-	if (h->s->sem->has_leader && g->nrivals)
+	if (h->s->sem->discards_side && g->nrivals)
 		h->data = twin_worst_of(h->data, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
 	g->outcome.data = (uint8_t)h->data.data;
 	g->outcome.rpo = h->data.rpo;

@@ -98,7 +98,7 @@ static bool add_side_by_hand(const struct search *f, const struct basis *before,
 	const struct quorums *q = twin_quorums_of(f->s, before->fallback);
 	set copies = f->sc->live & members_with(&before->config, IS_COPY) & ~live_members_seen_by_all(f, ps);
 
-	for (uint32_t i = 0; i < f->s->n && f->s->sem->has_leader; i++) {
+	for (uint32_t i = 0; i < f->s->n && f->s->sem->discards_side; i++) {
 		struct rules r = rules_of(f->s, before, q, &f->sc->from[i], f->stuck);
 		struct rules by_hand = {q, r.sight, false};
 		struct party p = {i, true, q, *before, *before};
@@ -268,8 +268,7 @@ static void join_sides(const struct shard_facts *s, struct shard_condition *g, u
 {
 	struct basis *one = side_at(g, a), *other = side_at(g, b);
 
-	if (!s->sem->has_leader) {
-		/* without a leader, the data of both sides is merged */
+	if (!s->sem->discards_side) {
 		one->old = (one->old & one->write_set) | (other->old & other->write_set);
 		one->write_set |= other->write_set;
 		one->followers |= other->followers;

@@ -486,7 +486,7 @@ static const struct sentence rows[] = {
 	{"Connectivity is between pairs and need not be transitive",
 	 TIMES "replicas: [a, x, p]", "cut d1 d2", "writes yes, live 2, leader a"},
 	{"it counts the live replicas it can reach, itself included: only p reaches all",
-	 TIMES "write: all, replicas: [a, x, p]", "cut d1 d2", "writes yes, live 3, rto 0"},
+	 TIMES "write: all, replicas: [a, x, p]", "cut d1 d2", "writes yes, live 3, leader p"},
 	{"it counts the live replicas it can reach: what is killed it can't",
 	 TIMES "write: all, replicas: [a, x, p]", "cut d1 d2 and kill p", "writes no, live 1"},
 	{"A candidate is a live voter of E: one that is not counts for nothing",

@@ -32,6 +32,33 @@
 	"partial: {system: load-balancer, needs: [s], replicas: [a2, b3, c1]}}\n"
 
 static const struct step_history stories[] = {
+	/* partitions in which some member reaches all others */
+	{.name = "etcd: a leader that reaches a minority is replaced, although the next one reaches it",
+	 .yaml = FIVE("etcd"), .chapters = {{"cut a1 b and cut a1 c", "yes yes safe, 0, 2 s"}}},
+	{.name = "mongodb: a primary keeps its votes, although it lacks acknowledgments",
+	 .yaml = SERVICE("system: mongodb, w: 3, replicas: [a1, b1, c1]"),
+	 .chapters = {{"cut a1 b1", "no yes safe, 0, unbounded"}}},
+	{.name = "postgres-sync: nobody replaces a primary that lacks a standby",
+	 .yaml = SERVICE("system: postgres-sync, copies: 3, replicas: [a1, b1, c1]"),
+	 .chapters = {{"cut a1 b1", "no yes safe, 0, unbounded"}}},
+	{.name = "kafka: controllers that the file lacks keep a leader that only lost a link",
+	 .yaml = SERVICE("system: kafka, min_insync: 2, replicas: [a1, b1, b2]"),
+	 .chapters = {{"cut a b", "no yes safe, 0, unbounded"}, {"isolate a", "yes yes safe, 0, 9 s"}}},
+	{.name = "redis-sentinel: sentinels that reach the primary promote no replica",
+	 .yaml = THREE_AZS "services: {s: {system: redis-sentinel, needs: {t: freeze}, replicas: [a1, b1]}, "
+	         "t: {system: redis-sentinels, replicas: [a2, b2, c2]}}\n",
+	 .chapters = {{"cut a1 b1", "yes yes safe, 0, 0"}}},
+	{.name = "redis-cluster: an isolated master is replaced" CLUSTER_SPEC,
+	 .yaml = SERVICE("system: redis-cluster, replicas: [a1, b1]"),
+	 .chapters = {{"isolate a1", "yes yes stale, 1 s, 17 s"}}},
+	{.name = "glusterfs: two bricks that both accepted writes keep only those of one",
+	 .yaml = SERVICE("system: glusterfs, replicas: [a1, b1]"),
+	 .chapters = {{"cut a1 b1 then join a1 b1", "yes yes tail, unbounded, 0"}}},
+	{.name = "aurora-global: an operator promotes the other region while the first one is cut off",
+	 .yaml = "faultline: 1\nlevels: [region, az]\ntopology: {r1: [a1, a2, a3], r2: [b1, b2, b3]}\n"
+	         "services: {s: {system: aurora-global, replicas: [a1, a2, a3, b1, b2, b3]}}\n",
+	 .chapters = {{"isolate r1 then accept s then join r1 then kill r1", "yes yes tail, unbounded, 0"}}},
+
 	/* Consul */
 	{.name = "consul: a server that left is no peer: of three, drain one and kill one, and it has no leader" AUTOPILOT,
 	 .yaml = THREE("consul"),

@@ -159,6 +159,17 @@ static const struct step_history stories[] = {
 	 .yaml = NODES "systems: {mine: {like: kafka, params: {version: 3, min_insync: 2}, read: $version}}\n"
 	         "services: {s: {system: mine, version: 1, replicas: [n1, n2, n3]}}\n",
 	 .chapters = {{"kill n1", "yes yes safe, 0, 9 s"}, {"kill n2", "no yes safe, 0, unbounded"}}},
+	{.name = "an own parameter 'replication_factor' is not the number of copies",
+	 .yaml = NODES "systems: {mine: {like: raft, params: {replication_factor: 3}, write: $replication_factor}}\n"
+	         "services: {s: {system: mine, replication_factor: 2, replicas: [n1, n2, n3]}}\n",
+	 .chapters = {{"kill n1", "yes yes safe, 0, 2 s"}}},
+	{.name = "own fields stay if a setting chooses another system",
+	 .yaml = NODES "systems: {mine: {like: kafka, params: {wait: 60s}, detect: $wait}}\n"
+	         "services: {s: {system: mine, acks: 1, wait: 50s, replicas: [n1, n2, n3]}}\n",
+	 .chapters = {{"kill n1", "yes yes tail, 30 s, 50 s"}}},
+	{.name = "postgres-patroni-sync: a member with nosync never becomes synchronous (Patroni, tags)",
+	 .yaml = ON_NODES("system: postgres-patroni-sync, replicas: [n1, n2, {at: n3, role: nosync}]"),
+	 .chapters = {{"kill n2", "yes yes safe, 0, 40 s"}, {"kill n1", "no stale stale, 30 s, 30 min 40 s"}}},
 
 	/* managed services placed on a region */
 	{.name = "s3-crr: a bucket needs most zones of its region (Amazon S3 User Guide, data durability)",

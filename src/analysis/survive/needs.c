@@ -170,7 +170,7 @@ static bool stops_shard(struct failure_search *h, uint8_t dependency_limits)
 	const struct service *sv = &h->trial.a->model->services[h->service];
 
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		if (shard_size(h->trial.a->model, g) < h->min_replicas ||
+		if ((h->min_replicas && shard_copies(h->trial.a->model, g) < h->min_replicas) ||
 		    !holds_at_start(h->trial.a, g, h->target))
 			continue;
 		struct outcome o = trial_outcome(&h->trial, g, dependency_limits);

@@ -397,8 +397,8 @@ static bool may_take_over(const struct eval *ev, const struct evaluated_side *si
 	                   separation(ev->partition, i, side->leader) == MEET_ELSEWHERE;
 
 	return ev->class->sem->has_leader && member_role(side->members[i]) == ROLE_STANDBY &&
-	       is_live(ev->faults_real, side->leader) && !reaches(ev, i, side->leader) && !coordinated &&
-	       !belongs_to_other(ev, side, i);
+	       is_live(ev->faults_real, side->leader) && !reaches(ev, i, side->leader) &&
+	       !coordinated && !belongs_to_other(ev, side, i);
 }
 
 /* Returns how replica i can write independently: by its own quorum, or by taking over. */
@@ -562,7 +562,7 @@ void sides_find_split(struct eval *ev)
 	for (uint16_t k = 0; k < nother_sides; k++)
 		if (ev->other_sides[k].accepts_writes && ev->class->sem->fencing == FENCING_NONE)
 			find_other_sides(ev, ev->other_sides[k].config);
-	ev->promotes_elsewhere = ev->promotes_elsewhere && ev->class->sem->has_leader &&
+	ev->promotes_elsewhere = ev->promotes_elsewhere && ev->class->sem->discards_side &&
 	                         promote_elsewhere(ev);
 	ev->blocked_by_freeze = blocked_by_freeze;
 	view_from(ev, ev->viewpoint);
@@ -581,7 +581,7 @@ void sides_rank(struct eval *ev)
 	uint8_t now = ev->config.election_order;
 
 	ev->election_order = 0;
-	if (!ev->nother_sides || !ev->class->sem->has_leader)
+	if (!ev->nother_sides || !ev->class->sem->discards_side)
 		return;
 	for (uint16_t k = 0; k < ev->nother_sides; k++)
 		if (ev->other_sides[k].config.election_order > now)
@@ -668,7 +668,7 @@ static bool outranks(const struct config *a, const struct config *b, uint16_t n)
 	return count_in_sync(a->members, n) > count_in_sync(b->members, n);
 }
 
-/* Without a leader, the writes of both sides are kept, and the members of both sides stay. */
+/* With `after_split: merge`, the writes and the members of both sides stay. */
 static void merge_members(uint8_t *stays, const uint8_t *goes, uint16_t n)
 {
 	for (uint16_t i = 0; i < n; i++) {
@@ -683,12 +683,12 @@ static void merge_members(uint8_t *stays, const uint8_t *goes, uint16_t n)
 }
 
 /*
- * Merges the first two sides that reach each other. With a leader, the writes of one side are lost.
- * Returns false if there are none.
+ * Merges the first two sides that reach each other. The writes of one side may be lost. Returns
+ * false if there are none.
  */
 static bool merge_next_pair(struct eval *ev)
 {
-	bool has_leader = ev->class->sem->has_leader;
+	bool discards = ev->class->sem->discards_side;
 
 	for (uint16_t a = 0; a < ev->nother_sides; a++)
 		for (uint16_t b = (uint16_t)(a + 1); b <= ev->nother_sides; b++) {
@@ -697,11 +697,11 @@ static bool merge_next_pair(struct eval *ev)
 
 			if (one == NO_VIEWPOINT || other == NO_VIEWPOINT || !reaches(ev, one, other))
 				continue;
-			if (!has_leader)
+			if (!discards)
 				merge_members(members_at(ev, a), members_at(ev, b), ev->class->n);
 			else if (outranks(config_at(ev, b), config_at(ev, a), ev->class->n))
 				exchange_sides(ev, a, b);
-			ev->sides_met |= has_leader;
+			ev->sides_met |= discards;
 			remove_side(ev, b);
 			return true;
 		}

@@ -66,6 +66,36 @@ static const char *replaced_by(const struct system *s, parameter_list *own)
 	return NULL;
 }
 
+/* Returns `other` with the fields and parameters that the file sets in `s`. */
+static struct system *with_own_fields(struct loader *l, const struct system *s,
+                                      struct system *other)
+{
+	if (!s->pos.line)
+		return other;
+	struct system *both = arena_copy(&l->arena, other, sizeof(*other));
+	CLEANUP(vec_release) parameter_list params = {0};
+	struct layer own = s->layer;
+
+	/* what is inherited from a built-in system has no position */
+	for (size_t i = 0; i < COUNT_OF(own.fallback); i++)
+		own.has_fallback &= !own.fallback[i].text || own.fallback[i].pos.line;
+	for (size_t i = 0; i < COUNT_OF(own.all); i++)
+		if (!own.all[i].pos.line)
+			own.all[i].text = NULL;
+	override_layer(&both->layer, &own);
+	VEC_EACH(p, &other->params) {
+		const struct parameter *set = find_parameter(&s->params, p->name);
+
+		vec_push(&params, set && (set->redefined || set->is_own) ? *set : *p);
+	}
+	VEC_EACH(p, &s->params)
+		if (p->is_own && !find_parameter(&params, p->name))
+			vec_push(&params, *p);
+	both->params = (parameter_list){.at = ARENA_COPY(&l->arena, &params), .len = params.len};
+	both->pos = s->pos;
+	return both;
+}
+
 struct system *system_with_settings(struct loader *l, struct system *s, parameter_list *own,
                                     struct src_pos pos)
 {
@@ -76,6 +106,7 @@ struct system *system_with_settings(struct loader *l, struct system *s, paramete
 
 		if (!other)
 			return s;
+		other = with_own_fields(l, s, other);
 		for (size_t i = own->len; i-- > 0;)
 			if (parameter_set_by(s, &s->params, own->at[i].name) &&
 			    !parameter_set_by(other, &other->params, own->at[i].name))

@@ -35,7 +35,7 @@ static bool read_factor(struct loader *l, const parameter_list *params, const pa
 {
 	struct parameter *p = find_parameter(params, REPLICATION_FACTOR);
 
-	if (!p || !p->is_set)
+	if (!p || !p->is_set || p->is_own)
 		return false;
 	const struct parameter *written = find_parameter(own, p->written);
 	const char *value = written && written->value.text ? written->value.text : p->value.text;
@@ -52,14 +52,6 @@ static bool read_factor(struct loader *l, const parameter_list *params, const pa
 }
 
 /* ---- the domains in which copies are counted ---- */
-
-static uint8_t level_of(const struct system_use *u, enum system_field field)
-{
-	struct setting s = evaluate_setting(u, u->layer.fields[field]);
-	unsigned level = s.text ? level_named(u->l->builder.model, s.text, strlen(s.text)) : 0;
-
-	return level == LEVEL_SHARED ? 0 : (uint8_t)level;
-}
 
 /* Returns whether each domain in which copies are counted has `n` of the shard's replicas. */
 static bool has_copies_in_each(const struct builder *b, uint32_t shard, uint8_t level, uint32_t n)
@@ -80,7 +72,7 @@ static void check_lists(const struct system_use *u, const struct factor *f)
 	const struct service *s = u->s;
 	struct loader *l = u->l;
 	const struct builder *b = &l->builder;
-	uint8_t within = level_of(u, SYSTEM_COPIES_IN);
+	uint8_t within = read_level(u, SYSTEM_COPIES_IN);
 
 	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++) {
 		uint32_t len = b->rolesets.at[b->shards.at[g].roles].len;
@@ -129,11 +121,11 @@ static uint32_t copies_in(const struct listed_machines *x, const struct copies *
 static bool set_number(const struct system_use *u, const struct factor *f,
                        struct listed_machines *x, struct copies *ret)
 {
-	uint8_t over = level_of(u, SYSTEM_COPIES_OVER);
+	uint8_t over = read_level(u, SYSTEM_COPIES_OVER);
 	struct loader *l = u->l;
 
 	ret->n = f->n;
-	ret->within = over ? over : level_of(u, SYSTEM_COPIES_IN);
+	ret->within = over ? over : read_level(u, SYSTEM_COPIES_IN);
 	count_machines(x, ret->within);
 	if (over && f->n % x->ndomains) {
 		error_at(l, BAD_NUMBER, f->pos,
@@ -386,7 +378,7 @@ static struct copies evenly_divided(const struct system_use *u, uint32_t most,
 static struct copies usual_copies(const struct system_use *u, uint32_t usual,
                                   struct listed_machines *x)
 {
-	struct copies c = {.n = usual, .within = level_of(u, SYSTEM_COPIES_IN)};
+	struct copies c = {.n = usual, .within = read_level(u, SYSTEM_COPIES_IN)};
 	bool in_sets = forms_sets(u);
 
 	count_machines(x, c.within);
@@ -457,7 +449,7 @@ void set_copies(const struct system_use *u, bool is_list)
 		drives->value.text = parameter_text(u, drives);
 	/* the number can follow from other parameters, such as k and m */
 	const struct parameter *p = is_set ? NULL : find_parameter(&u->params, REPLICATION_FACTOR);
-	bool follows_others = p && !p->is_set && has_formula(p->value.text);
+	bool follows_others = p && !p->is_set && !p->is_own && has_formula(p->value.text);
 	uint32_t derived = follows_others ? evaluate_count(u, p->value) : 0;
 	bool follows = derived && derived < x.n;
 	uint32_t usual = is_set ? 0 : follows ? derived : usual_number(u);

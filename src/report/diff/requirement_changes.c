@@ -353,6 +353,7 @@ static const struct named_value *list_values(struct diff *d, const struct semant
 		{"disk", usual_disk ? "not set" : disk_words[s->disk]},
 		{"syncs", arena_printf(&d->arena, "%u", (unsigned)s->syncs)},
 		{"read_from", s->reads_one ? "one" : "quorum"},
+		{"after_split", s->discards_side && !s->has_leader ? "discard" : "merge"},
 		{"frozen", frozen_words[s->frozen]},
 		{"coordinator", coordinator_words[s->coordinator]},
 		{"detector", s->coordinator_detects ? "coordinator" : "members"},

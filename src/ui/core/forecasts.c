@@ -440,7 +440,8 @@ void sides_update(struct ui *ui)
 	s->more = why.outcome.sides > MAX_SIDES_SHOWN;
 	for (unsigned i = 0; i < s->count; i++)
 		s->leaders[i] = shard_places(ui->m, s->shard)[why.speakers[i]];
-	s->survivor = find_surviving_side(ui, s->shard, &why);
+	if (shard_semantics(ui->m, s->shard)->has_leader)
+		s->survivor = find_surviving_side(ui, s->shard, &why);
 }
 
 /* Returns whether the place, or a member of a shared one, is inside the domain. */
