@@ -700,9 +700,14 @@ static void must_open_whole(struct journal *j, const char *name, const char *tex
 static void released_journals__open_whole_and_unchanged(void **state)
 {
 	struct fixture *f = *state;
+	static const char *const second_session[] = {
+		[3] = "heal",
+		[4] = "replace a and cut z1 z2 (undone); restore queue/p0 and kill c (undone)",
+		[5] = "add kv b; remove kv a",
+	};
 
-	for (int version = 3; version <= 4; version++) {
-		bool includes = version == 4;
+	for (int version = 3; version <= 5; version++) {
+		bool includes = version >= 4;
 		char old[160], path[160];
 		struct journal *j;
 
@@ -713,7 +718,7 @@ static void released_journals__open_whole_and_unchanged(void **state)
 		j = opened(path);
 		assert_int_equal(db_number(j->db, "PRAGMA user_version", -1), journal_version);
 		must_open_whole(j, includes ? "cluster.yaml" : "single.yaml", "kv: {system: etcd, replicas: [a, c, e]",
-		                includes ? "replace a and cut z1 z2 (undone); restore queue/p0 and kill c (undone)" : "heal", includes);
+		                second_session[version], includes);
 		journal_close(j);
 		must_have_the_same_rows(old, path);
 	}
