@@ -95,13 +95,13 @@ static void a_file_that_is_being_written__is_read_again(void **state)
 	assert_int_equal(attempts, 3);
 }
 
-/* A wrong name is reported at once, but a cluster that has answered can be out of reach for a moment. */
-static void a_cluster_out_of_reach__is_asked_again_if_it_has_answered(void **state)
+/* A wrong name of a file is reported at once, but a cluster can be out of reach for a moment. */
+static void a_cluster_out_of_reach__is_asked_again(void **state)
 {
 	(void)state;
 	for (int of_command = 0; of_command < 2; of_command++) {
-		assert_int_equal(ASK(of_command, GONE, YES), 3);
-		assert_int_equal(attempts, 1);
+		assert_int_equal(ASK(of_command, GONE, YES), of_command ? 0 : 3);
+		assert_int_equal(attempts, of_command ? 2 : 1);
 		assert_int_equal(ASK(of_command, NO, GONE, GONE, YES), 0);
 		assert_int_equal(attempts, 4);
 	}
@@ -120,7 +120,7 @@ int main(void)
 		cmocka_unit_test(no__is_asked_again),
 		cmocka_unit_test(an_error_in_a_placement_file__ends_the_wait),
 		cmocka_unit_test(a_file_that_is_being_written__is_read_again),
-		cmocka_unit_test(a_cluster_out_of_reach__is_asked_again_if_it_has_answered),
+		cmocka_unit_test(a_cluster_out_of_reach__is_asked_again),
 	};
 	int fd = mkstemp(file);
 

@@ -143,7 +143,7 @@ static int answer_for_connection(const struct invocation *in)
 	int status = EXIT_OK;
 
 	if (!split_words(in->set.connect, &arena, &words, &why))
-		status = report_usage_error("--connect '%s': %s", in->set.connect, why);
+		status = report_usage_error("--connect: %s", why); /* its text can have a password */
 	else
 		status = connection_open(&c, &(struct connection_request){
 			.words = words.at, .nwords = words.len,
@@ -187,14 +187,15 @@ static bool uses_command_output(const struct invocation *in)
 static int run(const struct invocation *in)
 {
 	double end = watch_now() + duration_seconds(in->set.wait.value);
-	bool has_answered = false; /* then it is out of reach only for a moment */
+	/* a cluster can be out of reach for a while, but a missing file has a wrong name */
+	bool can_return = uses_command_output(in);
 
 	for (;;) {
 		int status = uses_command_output(in) ? answer_for_output(in) : command_input_run(in);
 		double left = end - watch_now();
 
-		has_answered |= status == EXIT_FINDINGS;
-		if ((status != EXIT_FINDINGS && (status != EXIT_IO || !has_answered)) || left < 1)
+		can_return |= status == EXIT_FINDINGS;
+		if ((status != EXIT_FINDINGS && (status != EXIT_IO || !can_return)) || left < 1)
 			return status == BROKEN_FILE ? EXIT_FINDINGS : status;
 		fflush(stdout);
 		sleep(left < ASK_AGAIN ? (unsigned)left : ASK_AGAIN);
