@@ -75,6 +75,7 @@ void compare_settings(const struct model *m, const struct source *output, struct
 /* Data about an imported placement; zeroed for a placement file. */
 struct imported {
 	bool any;
+	bool manifests;          /* the worst placement that they permit */
 	size_t missing;          /* members that only earlier imports had */
 	const char *members;     /* for import_options.earlier; NULL if the import fails */
 	size_t same_cluster;     /* see struct inventory */

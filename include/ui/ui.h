@@ -90,6 +90,7 @@ struct ui_options {
 	const char *name; /* name of the file, for the top line; copied */
 	/* Imported exports as command-line arguments, or NULL if `name` is a placement file. Copied. */
 	const char *exports;
+	bool manifests;    /* they are Kubernetes manifests */
 	const char *nodes; /* --nodes for `exports`, or NULL. Copied. */
 	int64_t session;   /* the saved session that has the placement if no file does, else 0 */
 	/*

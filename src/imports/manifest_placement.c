@@ -109,7 +109,7 @@ bool manifests_to_placement(const struct cluster *cluster, const char *nodes,
 
 	set.members_needed = members_needed;
 	struct manifests *m = manifests_new(cluster, &set);
-	*ret_imported = (struct imported){.any = true};
+	*ret_imported = (struct imported){.any = true, .manifests = true};
 	source_from_text(ret, sources[0].name, "", 0);
 	for (size_t i = 0; i < n; i++) {
 		const struct source *kept = source_add_export(ret, &sources[i]);

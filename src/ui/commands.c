@@ -181,6 +181,13 @@ void sb_add_way_to_fix(struct strbuf *sb, const struct ui *ui)
 
 	if (ui->page || (*ui->name == '<' && !ui->exports))
 		return;
+	if (ui->manifests) {
+		sb_add(sb, "To see which line of the manifests to change:  ");
+		add_command(sb, ui, "check");
+		if (ui->nodes)
+			sb_add_command(sb, " --nodes", ui->nodes, "");
+		return;
+	}
 	sb_add(sb, kafka ? "To move it in Kafka:  " : "To change the file:  ");
 	add_command(sb, ui, "suggest");
 	add_steps(&actions, ui);

@@ -26,6 +26,7 @@ struct ui *ui_new(struct state *s, const struct ui_options *options)
 	ui->name = xstrdup(options->name ? options->name : "");
 	ui->live = options->live;
 	ui->exports = options->exports ? xstrdup(options->exports) : NULL;
+	ui->manifests = options->manifests;
 	ui->nodes = options->nodes ? xstrdup(options->nodes) : NULL;
 	ui->session = options->session;
 	ui->tried = options->tried ? xstrdup(options->tried) : NULL;

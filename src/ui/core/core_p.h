@@ -28,6 +28,7 @@ struct ui {
 	const struct model *m;
 	char *name;
 	char *exports, *nodes; /* see ui_options; may be NULL */
+	bool manifests;        /* see ui_options */
 	int64_t session;     /* see ui_options */
 	bool live;           /* see ui_options */
 	char *tried, *moves; /* the same */
