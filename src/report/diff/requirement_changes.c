@@ -223,11 +223,11 @@ static const struct custom_rule *same_rule(const struct model *m, const struct c
 }
 
 /* Adds the change of a rule. One of both can be NULL. A rule for notes requires nothing. */
-static void add_rule_change(struct diff *d, const struct custom_rule *old,
+static void add_rule_change(struct diff *d, const char *name, const struct custom_rule *old,
                             const struct custom_rule *new)
 {
 	struct setting_change c = {
-		.service = "", .what = arena_printf(&d->arena, "rule %s", (new ? new : old)->name),
+		.service = "", .what = arena_printf(&d->arena, "rule %s", name),
 		.at = {old ? severity_name(old->severity) : NULL,
 		       new ? severity_name(new->severity) : NULL},
 		.sense = sense_of_more(old ? old->severity : SEVERITY_NOTE,
@@ -247,10 +247,10 @@ static void compare_rules(struct diff *d)
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
 
 	ARRAY_EACH(rule, old->rules, old->nrules)
-		add_rule_change(d, rule, same_rule(new, rule));
+		add_rule_change(d, rule->name, rule, same_rule(new, rule));
 	ARRAY_EACH(rule, new->rules, new->nrules)
 		if (!same_rule(old, rule))
-			add_rule_change(d, NULL, rule);
+			add_rule_change(d, rule->name, NULL, rule);
 }
 
 /* ---- rpo and rto ---- */
