@@ -26,7 +26,7 @@ const char *effect_why(enum effect e)
 		[EFFECT_NO_DRAIN] = "nothing runs on it; it only connects other domains",
 		[EFFECT_NEED_HOLDS] = "one of its dependencies is blocking writes",
 		[EFFECT_NO_BACKUP] = "no backup is available",
-		[EFFECT_NO_ROOM] = "too few of its domains are up to restore to",
+		[EFFECT_NO_ROOM] = "too few replicas to restore to are up, or they are stopped",
 		[EFFECT_NO_QUORUM] = "it accepts no writes, so it can't commit the change",
 		[EFFECT_NEEDS] = "changes of members need its dependencies, and one of them is down",
 		[EFFECT_MINORITY] = "the system refuses a change that leaves no majority of the members up",

@@ -1545,11 +1545,25 @@ static bool restore_backup(const struct shard_step_input *t, struct shard_condit
 	struct basis *b = &g->now;
 	const struct config *c = &b->config;
 	set filled = sc->up & ~sc->paused & (voters(c) | in_role(c, ROLE_WITNESS));
+	uint32_t needed = twin_at_least_one(t->s->sem->min_fragments);
+
+	if (!would_stop_with_needs_met(t, g, sc->paused) || !(sc->present & in_role(c, ROLE_BACKUP)))
+		return false;
+	if (size_of(filled & members_with(c, HOLDS_DATA)) < needed) {
+		/* standbys that were replaced take the seats of voters that are down */
+		struct queue takers = {0}, seats = {0};
+
+		queue_members(&takers, sc->up & ~sc->paused & ~sc->unserved & g->empty & in_role(c, ROLE_STANDBY));
+		queue_members(&seats, ~sc->up & in_role(c, ROLE_VOTER));
+		b->config = with_seats_taken(c, &takers, &seats, takers.len < seats.len ? takers.len : seats.len);
+		filled = sc->up & ~sc->paused & (voters(c) | in_role(c, ROLE_WITNESS));
+	}
+	if (size_of(filled & members_with(c, HOLDS_DATA)) < needed) {
+		*g = before;
+		return false;
+	}
 	set overwritten = filled & sc->present & ~g->empty & members_with(c, HOLDS_DATA);
 
-	if (!would_stop_with_needs_met(t, g, sc->paused) || !(sc->present & in_role(c, ROLE_BACKUP))
-	    || size_of(filled & members_with(c, HOLDS_DATA)) < twin_at_least_one(t->s->sem->min_fragments))
-		return false;
 	g->empty &= ~filled;
 	g->starting &= ~filled;
 	/* an operator has decided, so nobody waits any longer */

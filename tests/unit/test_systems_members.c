@@ -59,6 +59,11 @@ static const struct step_history stories[] = {
 	         "services: {s: {system: aurora-global, replicas: [a1, a2, a3, b1, b2, b3]}}\n",
 	 .chapters = {{"isolate r1 then accept s then join r1 then kill r1", "yes yes tail, unbounded, 0"}}},
 
+	{.name = "primary-standby: a backup is restored on the standby's machine if the primary stays down",
+	 .yaml = SERVICE("system: primary-standby, every: 1h, restore: 2h, detect: 0s, reroute: 0s, "
+	                 "replicas: [a1, b1, {at: c1, role: backup}]"),
+	 .chapters = {{"kill a1 b1 then replace b1 then restore s", "yes yes backup, 1 h, 2 h"}}},
+
 	/* Consul */
 	{.name = "consul: a server that left is no peer: of three, drain one and kill one, and it has no leader" AUTOPILOT,
 	 .yaml = THREE("consul"),
