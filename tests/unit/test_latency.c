@@ -877,8 +877,9 @@ static duration plain_reason(struct state_style *k, const struct semantics *sem,
 	uint32_t waits = first_slow_of(k, sem, &with, with.from), bypassed = first_slow_of(k, sem, &without, with.from);
 	duration late = slow_late(k, with.from, false) * (last == with.from ? 1 : 2);
 	duration disk = last == with.from || sem->disk != DISK_QUORUM ? slow_sync(k, sem, REQUEST_WRITE, with.from) : 0;
+	bool one_of_several = !late && with.n > 1 && sem->disk == DISK_QUORUM;
 	if (2 * (late + disk) >= longer || (waits == UINT32_MAX && bypassed == UINT32_MAX))
-		snprintf(out, 64, "%s %u", sem->has_leader ? "leads" : "waits", k->replicas[with.from].place);
+		snprintf(out, 64, "%s %u", sem->has_leader && !one_of_several ? "leads" : "waits", k->replicas[with.from].place);
 	else if (bypassed == UINT32_MAX || waits == last || (waits != UINT32_MAX && sem->confirm == CONFIRM_EACH_OTHER))
 		snprintf(out, 64, "waits %u", k->replicas[waits].place);
 	else
