@@ -4,6 +4,9 @@
  * The directory "members" beside the journal has a file for each cluster. Its name begins with a
  * hash of what is read. Commands can have the same output for several clusters, such as the
  * contexts of kubectl, so the import compares the members, too.
+ *
+ * Options such as --topology change the machines of an import and their labels, so they are a part
+ * of the hash. For commands without such options, the outputs are imported once more without them.
  */
 #include "cli/known_members_p.h"
 
@@ -31,6 +34,7 @@ struct known_members {
 	char *path;                    /* of the file for this cluster, or NULL */
 	bool forgets;
 	VEC(const char *) silent;      /* servers that don't answer */
+	struct known_members *plain;   /* the same cluster without options of the import, or NULL */
 };
 
 /* ---- files ---- */
@@ -108,9 +112,18 @@ struct known_members *known_members_new(const struct settings *set, const char *
 	return k;
 }
 
+void known_members_share(struct known_members *k, const struct settings *set, const char *sources)
+{
+	const char *why;
+
+	k->plain = known_members_new(set, sources, &why);
+}
+
 void known_members_forget(struct known_members *k)
 {
 	k->forgets = true;
+	if (k->plain)
+		known_members_forget(k->plain);
 }
 
 bool known_members_set_silent(struct known_members *k, const char *const *servers, size_t n)
@@ -168,6 +181,28 @@ void known_members_keep(struct known_members *k, const struct imported *imported
 	k->forgets = false;
 }
 
+void known_members_keep_shared(struct known_members *k, const struct exports *e)
+{
+	struct exports plain;
+
+	if (!k->plain)
+		return;
+	exports_begin(&plain, &(struct import_options){0});
+	known_members_set_silent(k->plain, k->silent.at, k->silent.len);
+	known_members_offer(k->plain, &plain.inv.options);
+	VEC_EACH(file, &e->files) {
+		struct export output = *file;
+
+		if (!output.topology)
+			inventory_read(&plain.inv, &output);
+	}
+	inventory_finish(&plain.inv); /* it has the members even if their locations are an error */
+	known_members_keep(k->plain, &(struct imported){
+		.members = plain.inv.members, .same_cluster = plain.inv.same_cluster,
+	});
+	exports_end(&plain);
+}
+
 void known_members_free(struct known_members *k)
 {
 	if (!k)
@@ -176,5 +211,6 @@ void known_members_free(struct known_members *k)
 		source_release(&file->source);
 		free(file->path);
 	}
+	known_members_free(k->plain);
 	free_all(k->files.at, k->texts.at, k->silent.at, k->folder, k->latest, k->path, k);
 }

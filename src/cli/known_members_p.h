@@ -14,6 +14,8 @@ struct known_members;
 /* `sources` identifies what is read. `ret_why` is set if members can't be saved for later runs. */
 struct known_members *known_members_new(const struct settings *set, const char *sources,
                                         const char **ret_why);
+/* Also remembers the members for commands that read `sources` without options of the import. */
+void known_members_share(struct known_members *k, const struct settings *set, const char *sources);
 /* The members that are missing in the next import were removed on purpose. */
 void known_members_forget(struct known_members *k);
 /* Sets the addresses of servers that don't answer: they are down. Returns whether that is new. */
@@ -22,6 +24,8 @@ bool known_members_set_silent(struct known_members *k, const char *const *server
 void known_members_offer(struct known_members *k, struct import_options *options);
 /* Saves the members of an import. */
 void known_members_keep(struct known_members *k, const struct imported *imported);
+/* Saves the members of exports that were read, if known_members_share() was called. */
+void known_members_keep_shared(struct known_members *k, const struct exports *e);
 void known_members_free(struct known_members *k); /* `k` can be NULL */
 
 #endif
