@@ -211,6 +211,7 @@ static bool is_tool_message(struct slice line)
 struct prefix {
 	struct slice text; /* in the first line that has it */
 	bool timed;        /* has a time, so the digits differ */
+	bool any_host;     /* the name of any host, instead of `text` */
 };
 
 struct prefixes {
@@ -242,9 +243,25 @@ static size_t length_without_spaces(struct slice s)
 	return s.len;
 }
 
+/* Returns the length of a host such as "n1: " at the beginning, as pdsh and clush add it, or 0. */
+static size_t host_length(struct slice line)
+{
+	size_t n = 0;
+
+	while (n < line.len && n < MAX_PREFIX_LENGTH &&
+	       is_word_of((struct slice){line.at + n, 1}, "-_."))
+		n++;
+	if (!n || n == line.len || line.at[n] != ':' ||
+	    slice_is_like_any((struct slice){line.at, n}, "error|warning|note")) /* messages */
+		return 0;
+	return length_without_spaces(line) == n + 1 ? line.len : line.at[n + 1] == ' ' ? n + 2 : 0;
+}
+
 /* Returns how much of a line is the prefix, or 0. An empty line can lack the spaces at its end. */
 static size_t prefix_length(const struct prefix *p, struct slice line)
 {
+	if (p->any_host)
+		return host_length(line);
 	size_t common = common_length(p->text, line, p->timed);
 
 	if (common == p->text.len)
@@ -275,8 +292,8 @@ static bool is_comment_sign(struct slice prefix)
 }
 
 /*
- * Returns whether a text can only be a prefix: a time, "[kafka-0] ", "kafka-1  | ", or the sign of
- * a list, a comment or a review.
+ * Returns whether a text can only be a prefix: a time, "[kafka-0] ", "kafka-1  | ", "n1: ", or the
+ * sign of a list, a comment or a review.
  */
 static bool is_certain_prefix(struct slice prefix)
 {
@@ -288,7 +305,8 @@ static bool is_certain_prefix(struct slice prefix)
 	char last = text.at[text.len - 1];
 	if (text.len == 1 && strchr("+-*", last))
 		return spaced || last != '*';
-	if (is_comment_sign(prefix) || (last == '|' && text.len > 1))
+	if (is_comment_sign(prefix) || (last == '|' && text.len > 1) ||
+	    (spaced && host_length(prefix)))
 		return true;
 	if ((last == ']' && *text.at == '[') || (last == '>' && *text.at == '<'))
 		return spaced;
@@ -341,7 +359,7 @@ static bool is_before_all_lines(const struct prefixes *p, const struct prefix *p
 
 static void add_prefix(struct prefixes *p, struct slice text, struct slice line)
 {
-	struct prefix prefix = {text, has_time(text)};
+	struct prefix prefix = {.text = text, .timed = has_time(text)};
 
 	if (text.len < line.len && length_without_spaces(text) == text.len && line.at[text.len] == ' ')
 		prefix.text.len++; /* the space that separates it from the text */
@@ -356,7 +374,7 @@ static void find_name_prefix(struct prefixes *p, struct slice line, size_t commo
 
 	for (size_t words = 1; slice_word(&rest, &word); words++) {
 		size_t n = (size_t)(rest.at - line.at) + 1;
-		struct prefix prefix = {{line.at, n}, false};
+		struct prefix prefix = {.text = {line.at, n}};
 		if (n > common || !is_word_of(word, "-_./"))
 			return;
 		if (words > 1 && formats_of_line(p->filter, slice_trim(rest), true).n &&
@@ -398,6 +416,50 @@ static void find_prefix(struct prefixes *p, struct slice line, struct slice neig
 		find_name_prefix(p, line, common);
 }
 
+/* Finds the prefix of a line that has all of a JSON text, so that no neighbor has it. */
+static void find_json_prefix(struct prefixes *p, struct slice line)
+{
+	size_t most = line.len < MAX_PREFIX_LENGTH ? line.len : MAX_PREFIX_LENGTH;
+	const char *at = memchr(line.at, '{', most);
+	struct jr j;
+
+	if (!at)
+		return;
+	at -= at > line.at && at[-1] == '[';
+	if (!is_certain_prefix(slice_between(line.at, at)))
+		return;
+	jr_init(&j, slice_between(at, line.at + line.len), &p->arena);
+	if (formats_of_json(&p->json_filter, &j).n)
+		add_prefix(p, slice_between(line.at, at), line);
+}
+
+/*
+ * Finds the hosts before all lines. They can differ from line to line, as the keys of an output
+ * such as "LeaderId: 1" do. Therefore no line may begin an output together with its host.
+ */
+static bool find_hosts(struct prefixes *p, const slice_list *lines)
+{
+	const struct prefix hosts = {.any_host = true};
+	bool found = false;
+
+	if (!is_before_all_lines(p, &hosts))
+		return false;
+	VEC_EACH(line, lines) {
+		size_t n = host_length(*line);
+		struct slice rest = n ? slice_trim(slice_from(*line, n)) : (struct slice){0};
+
+		if (!rest.len)
+			continue;
+		if (!strchr("{[", *rest.at) && line_begins_format(p->filter, *line) == BEGINS_OUTPUT &&
+		    line_begins_format(p->filter, rest) != BEGINS_OUTPUT)
+			return false;
+		found = found || begins_after(p, (struct slice){line->at, n}, rest);
+	}
+	if (found)
+		p->all[p->n++] = hosts;
+	return found;
+}
+
 static void find_prefixes(struct prefixes *p)
 {
 	struct text_lines all = lines_of(p->text);
@@ -410,6 +472,8 @@ static void find_prefixes(struct prefixes *p)
 			vec_push(&lines, all.now);
 	}
 	vec_push(&lines, (struct slice){0});
+	if (find_hosts(p, &lines))
+		return;
 	for (size_t i = 1; i + 1 < lines.len && p->n < MAX_PREFIXES; i++) {
 		struct slice line = lines.at[i], before = lines.at[i - 1], after = lines.at[i + 1];
 		enum beginning begins = line_begins_format(p->filter, slice_trim(line));
@@ -421,6 +485,8 @@ static void find_prefixes(struct prefixes *p)
 		find_prefix(p, line, after, begins);
 		if (p->n == known)
 			find_prefix(p, line, before, begins);
+		if (p->n == known)
+			find_json_prefix(p, line);
 	}
 }
 

@@ -390,6 +390,11 @@ static void from_pod(struct strbuf *sb, const struct source *s)
 	with_lead(sb, s, "[pod/kafka-0/kafka] ");
 }
 
+static void from_host(struct strbuf *sb, const struct source *s)
+{
+	with_lead(sb, s, "n1: ");
+}
+
 static void reviewed(struct strbuf *sb, const struct source *s)
 {
 	with_lead(sb, s, "+");
@@ -421,7 +426,7 @@ static void exports__are_read_however_they_were_saved(void **state)
 		{"with CRLF", with_crlf}, {"with a byte order mark", with_mark}, {"pasted", pasted}, {"coloured", coloured},
 		{"with no-break spaces", with_odd_blanks}, {"quoted", quoted}, {"indented", indented},
 		{"from a container", from_container}, {"from a pod", from_pod}, {"in a review", reviewed},
-		{"in comments", commented}, {"in a log", logged}, {"twice", twice},
+		{"in comments", commented}, {"in a log", logged}, {"from a host", from_host}, {"twice", twice},
 	};
 
 	(void)state;
