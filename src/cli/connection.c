@@ -28,8 +28,10 @@ static const struct program_secrets {
 	{"etcdctl", "--user:", ""},
 	{"mc", "-H: --custom-header:", ""},
 	{"mongosh mongo", "-p?", ""},
-	{"mysql mariadb mysqlsh mysqladmin mariadb-admin", "-p?", "ABCEGHLNTUVXbcfijknoqrstvw"},
+	{"mysql mariadb mysqlsh mysqladmin mariadb-admin", "-p? --password?",
+	 "ABCEGHLNTUVXbcfijknoqrstvw"},
 	{"nodetool plink", "-pw", ""},
+	{"psql", "--password?", ""},
 	{"redis-cli valkey-cli keydb-cli", "-a --pass", ""},
 	{"sshpass rabbitmqadmin", "-p", "v"},
 	{"vault bao", "-header --header -mfa --mfa -unlock-key", ""},
@@ -71,6 +73,7 @@ static bool names_secret(struct arena *a, const char *text, size_t len)
 	static const char *const harmless[] = { /* ends of names such as --authenticationDatabase */
 		"file", "path", "dir", "database", "mechanism", "authority", "warning", "type", "method",
 		"plugin", "default-auth",
+		"anyauth", "askpass", "no-password", "skip-password", "stdin", /* these have no value */
 	};
 	const char *name = arena_strndup(a, text, len);
 	bool is = false;
@@ -195,7 +198,7 @@ static char mark_before(struct arena *a, const struct program_secrets *s, const 
 		return '\0';
 	if (value)
 		mark = of_short;
-	if (*word == '-' && (!mark || mark == '?'))
+	if (*word == '-' && mark == '?')
 		return '\0';
 	return mark || !names_secret(a, before, strlen(before)) ? mark : ' ';
 }
@@ -261,6 +264,7 @@ void add_without_secrets(struct arena *a, const char *program, const char *const
 
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define HOST "HOST"
+#define NOT_IN_ADDRESS " \t\n'\"\\;`$()<>|&"
 #define DEFAULT_HOST "localhost"
 
 /* Words in capitals that are replaced by WORD=VALUE. An address replaces HOST. */
@@ -280,6 +284,7 @@ struct filling {
 	struct given_value values[COUNT_OF(capital_words)];
 	VEC(struct server) servers;
 	bool address_used;
+	bool user_used;       /* an address is a part of a URL, which can have a user */
 	word_list via, via_shown;
 	bool quotes;          /* `via` passes its arguments to a shell */
 	const char *tool;     /* the program that gets the options */
@@ -289,9 +294,9 @@ struct filling {
 
 /* ---- addresses ---- */
 
-struct address { const char *scheme, *host, *port; }; /* NULL: not given */
+struct address { const char *scheme, *user, *host, *port; }; /* NULL: not given */
 
-/* Splits "https://es1:9200/", "b1", "[::1]:9092" or "::1". */
+/* Splits "https://ana@es1:9200/", "b1", "[::1]:9092" or "::1". */
 static struct address read_address(struct arena *a, const char *text)
 {
 	const char *scheme = strstr(text, "://");
@@ -301,13 +306,16 @@ static struct address read_address(struct arena *a, const char *text)
 		ret.scheme = arena_strndup(a, text, (size_t)(scheme + 3 - text));
 		text = scheme + 3;
 	}
+	const char *at = memrchr(text, '@', strcspn(text, "/"));
+
+	if (at) {
+		ret.user = arena_strndup(a, text, (size_t)(at + 1 - text));
+		text = at + 1;
+	}
 	size_t len = strcspn(text, "/");
-	const char *from = memrchr(text, '@', len), *colon = memrchr(text, ':', len),
-	           *bracket = memrchr(text, ']', len);
-	from = from ? from : text;
+	const char *colon = memrchr(text, ':', len), *bracket = memrchr(text, ']', len);
 	/* an IPv6 address without brackets has no port */
-	if (colon && (colon < from || (bracket ? colon < bracket : memchr(from, ':', len) != colon &&
-	                                                             *from != '@')))
+	if (colon && (bracket ? colon < bracket : memchr(text, ':', len) != colon))
 		colon = NULL;
 	ret.port = colon ? arena_strndup(a, colon + 1, len - (size_t)(colon + 1 - text)) : NULL;
 	ret.host = arena_strndup(a, text, colon ? (size_t)(colon - text) : len);
@@ -317,7 +325,7 @@ static struct address read_address(struct arena *a, const char *text)
 /* Adds the host. An IPv6 address gets brackets if a port can follow, and none otherwise. */
 static void add_host(struct strbuf *sb, const char *host, bool brackets)
 {
-	bool numbers = strchr(host, ':') && !strchr(host, '@');
+	bool numbers = strchr(host, ':');
 
 	if (numbers && brackets && *host != '[')
 		sb_addf(sb, "[%s]", host);
@@ -330,7 +338,7 @@ static void add_host(struct strbuf *sb, const char *host, bool brackets)
 /*
  * Adds addresses in place of HOST, with the port that follows in the command unless they have their
  * own. `text` is what follows, and `whole` is set if HOST is a word of its own, whose port is added
- * elsewhere. Returns the rest of the text.
+ * elsewhere. Only a URL gets the user and the password. Returns the rest of the text.
  */
 static const char *add_addresses(struct filling *f, struct strbuf *sb, const char *server,
                                  const char *text, bool whole)
@@ -338,6 +346,7 @@ static const char *add_addresses(struct filling *f, struct strbuf *sb, const cha
 	size_t digits = *text == ':' ? strspn(text + 1, "0123456789") : 0;
 	const char *port = digits ? arena_strndup(&f->c->arena, text + 1, digits) : NULL;
 	bool url = sb->len > 3 && !strcmp(sb_text(sb) + sb->len - 3, "://");
+	bool is_name = sb->len && sb->text[sb->len - 1] == '\''; /* of the server, in a query */
 	const char *scheme = "";
 
 	if (url) { /* an address can have another one */
@@ -355,7 +364,9 @@ static const char *add_addresses(struct filling *f, struct strbuf *sb, const cha
 		struct address a = read_address(&f->c->arena, arena_strndup(&f->c->arena, server, len));
 
 		sb_add(sb, first ? "" : ",");
-		sb_add(sb, whole ? "" : a.scheme ? a.scheme : scheme);
+		sb_add(sb, whole || is_name ? "" : a.scheme ? a.scheme : scheme);
+		sb_add(sb, url && a.user ? a.user : "");
+		f->user_used |= url;
 		add_host(sb, a.host, !whole);
 		if (!whole && (a.port || (port && !a.scheme)))
 			sb_addf(sb, ":%s", a.port ? a.port : port);
@@ -579,6 +590,15 @@ static bool add_commands(struct filling *f)
 
 /* ---- the command line ---- */
 
+/* Returns whether the user or the password of an address has a character that would end it. */
+static bool has_unreadable_user(const char *word)
+{
+	const char *colon = word + strspn(word, NAME_CHARACTERS "+"),
+	           *from = strncmp(colon, "://", 3) ? word : colon + 3, *at = strrchr(from, '@');
+
+	return at && from + strcspn(from, NOT_IN_ADDRESS "/?#,") < at;
+}
+
 static int read_words(struct filling *f)
 {
 	const struct connection_request *q = f->request;
@@ -601,10 +621,14 @@ static int read_words(struct filling *f)
 		if (p == COUNT_OF(capital_words))
 			return report_usage_error("the commands for %s have no word '%.*s'", f->system.title,
 			                          (int)len, word);
+		if (!equals && has_unreadable_user(word)) /* nothing shows where its password ends */
+			return report_usage_error("the user or the password of an address has a special "
+			                          "character; write it as in a URL, such as %%2F for '/'");
 		/* values can be a part of a query, or words for another shell */
 		if (equals ? !capital_words[p].secret && strpbrk(equals + 1, " \t\n'\"\\;`$") != NULL :
-		             !*word || strpbrk(word, " \t\n'\"\\;`$()<>|&") || *word == '-')
+		             !*word || strpbrk(word, NOT_IN_ADDRESS) || *word == '-')
 			return report_usage_error(equals ? "'%s' can't be a value" : "'%s' is no address",
+			                          !equals && strchr(word, '@') ? strrchr(word, '@') + 1 :
 			                          address_without_password(&f->c->arena, word));
 		if (equals) {
 			f->values[p].text = equals + 1;
@@ -662,6 +686,12 @@ static int check_unused(const struct filling *f)
 	if (f->servers.len && !f->address_used)
 		return report_usage_error("%s needs no address: '%s' has its own configuration",
 		                          f->system.title, f->c->runs.at->variants->program);
+	for (size_t i = 0; i < f->servers.len && !f->user_used; i++)
+		if (strchr(f->servers.at[i].address, '@'))
+			return report_usage_error(
+				"'%s' takes no user or password in an address; write '%s', and set them in its "
+				"configuration or in options after '--'", f->c->runs.at->variants->program,
+				f->servers.at[i].name);
 	if (q->noptions && !f->options_used)
 		return report_usage_error("the options after '--' are for '%s', but '%s' is used", f->tool,
 		                          f->c->runs.at->variants->program);
