@@ -1,0 +1,4 @@
+faultline: 1
+topology: {from: {file: group.txt}}
+services:
+  db: {system: mysql-semisync, shards: {from: {file: group.txt}}}

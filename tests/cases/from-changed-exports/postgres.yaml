@@ -1,0 +1,4 @@
+faultline: 1
+topology: {from: {file: postgres.txt}}
+services:
+  db: {system: postgres-patroni-sync, shards: {from: {file: postgres.txt}}}
