@@ -245,7 +245,9 @@ static void report_unused(struct ignore_entries *o, const struct selection *sele
 			"in this file" : arena_printf(&o->diags->arena, "on line %u", r->line);
 		struct diag *d = diag_add(o->diags, "FL414", rule_by_code("FL414")->severity, r->pos,
 		                          "unused ignore comment: there is no %s %s", code, where);
-		diag_identity(o->diags, d, "this ignore silences nothing: there is no %s %s", code, where);
+		/* without the number of the line, which changes when lines move */
+		diag_identity(o->diags, d, "this ignore silences nothing: there is no %s %s", code,
+		              r->whole_file ? where : "on its line");
 		diag_hint(o->diags, d, "remove %s from the comment", code);
 	}
 }

@@ -65,6 +65,20 @@ static void a_remark__silences_its_codes_on_its_line_alone(void **state)
 	assert_told(&t, NULL, NULL, "FL401@8 FL201@9 !FL201@8 why !FL202@8 why ");
 }
 
+static void an_unused_remark__keeps_its_identity_on_another_line(void **state)
+{
+	struct told t = {0};
+
+	(void)state;
+	remark(&t, 8, "FL201", "why");
+	remark(&t, 9, "FL201", "why");
+	suppress_findings(&t.diags, &t.remarks, &(struct selection){0}, &t.suppressed);
+	assert_int_equal(t.diags.all.len, 2);
+	assert_string_equal(t.diags.all.at[0].identity, t.diags.all.at[1].identity);
+	diag_release(&t.diags);
+	vec_free(&t.remarks);
+}
+
 static void a_remark_on_a_whole_file__silences_its_codes_everywhere_in_it(void **state)
 {
 	struct told t = {0};
@@ -182,6 +196,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_remark__silences_its_codes_on_its_line_alone),
+		cmocka_unit_test(an_unused_remark__keeps_its_identity_on_another_line),
 		cmocka_unit_test(a_remark_on_a_whole_file__silences_its_codes_everywhere_in_it),
 		cmocka_unit_test(a_remark__is_about_its_own_file),
 		cmocka_unit_test(one_remark__silences_all_findings_of_a_code),
