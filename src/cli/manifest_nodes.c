@@ -22,7 +22,6 @@ static int read_nodes_file(struct manifest_nodes *n, const struct invocation *in
                            const char *option, const char *nodes, const char *path)
 {
 	bool is_file = strpbrk(nodes, "./-") || access(path, F_OK) == 0;
-	const char *why;
 
 	if (!is_file && is_size(nodes))
 		return report_argument_error("%s must be at least 1x1, and at most %u nodes in "
@@ -30,8 +29,9 @@ static int read_nodes_file(struct manifest_nodes *n, const struct invocation *in
 	if (!is_file)
 		return report_argument_error("%s is ZONESxNODES, such as 3x3, or a file, not '%s'", option,
 		                             nodes);
-	if (!read_shared_file(&n->source, path, &why))
-		return report_read_error(path, why);
+	n->unread.path = path;
+	if (!read_shared_file(&n->source, path, &n->unread.why))
+		return EXIT_IO;
 	n->cluster = cluster_read(&n->source, &n->diags);
 	if (n->cluster)
 		return EXIT_OK;
@@ -51,13 +51,13 @@ static bool is_below(const char *path)
 	return true;
 }
 
-int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
-                        const struct settings_file *nearest)
+/* As manifest_nodes_read, but EXIT_IO comes with `n->unread` instead of a message. */
+static int read_nodes(struct manifest_nodes *n, const struct invocation *in,
+                      const struct settings_file *nearest)
 {
 	const struct settings_file *f = settings_of_nodes(nearest);
 	const char *nodes = in->set.nodes ? in->set.nodes : f ? f->parsed.nodes.text : NULL;
 	static const char option[] = "'nodes' in " SETTINGS_NAME;
-	CLEANUP(sb_release) struct strbuf path = {0};
 
 	*n = (struct manifest_nodes){.assumed = !nodes};
 	n->cluster = cluster_of_size(nodes ? nodes : USUAL_NODES);
@@ -67,8 +67,16 @@ int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
 		return read_nodes_file(n, in, "--nodes", nodes, nodes);
 	if (!is_below(nodes))
 		return report_argument_error("%s must name a file below its directory", option);
-	sb_addf(&path, "%s/%s", f->folder, nodes);
-	return read_nodes_file(n, in, option, nodes, sb_text(&path));
+	sb_addf(&n->path, "%s/%s", f->folder, nodes);
+	return read_nodes_file(n, in, option, nodes, sb_text(&n->path));
+}
+
+int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
+                        const struct settings_file *nearest)
+{
+	int status = read_nodes(n, in, nearest);
+
+	return status == EXIT_IO ? report_read_error(n->unread.path, n->unread.why) : status;
 }
 
 bool have_same_nodes(const struct invocation *in, const struct settings_file *a,
@@ -86,6 +94,7 @@ void manifest_nodes_release(struct manifest_nodes *n)
 	cluster_free(n->cluster);
 	diag_release(&n->diags);
 	source_release(&n->source);
+	sb_release(&n->path);
 }
 
 bool is_file_of_nodes(const char *nodes)
@@ -94,7 +103,7 @@ bool is_file_of_nodes(const char *nodes)
 }
 
 int place_manifests(const struct invocation *in, const char *path, struct source *sources, size_t n,
-                    struct source *ret, struct imported *ret_imported)
+                    struct source *ret, struct imported *ret_imported, struct read_error *ret_error)
 {
 	CLEANUP(repository_settings_release) struct repository_settings settings = {0};
 	CLEANUP(manifest_nodes_release) struct manifest_nodes nodes = {0};
@@ -115,7 +124,11 @@ int place_manifests(const struct invocation *in, const char *path, struct source
 			                               "; to use them together, add --nodes", sources->name, name);
 	}
 	if (status == EXIT_OK)
-		status = manifest_nodes_read(&nodes, in, first);
+		status = read_nodes(&nodes, in, first);
+	if (status == EXIT_IO)
+		*ret_error = (struct read_error){
+			arena_strdup(&ret_imported->arena, nodes.unread.path), nodes.unread.why,
+		};
 	if (status == EXIT_OK) {
 		if (!manifests_to_placement(nodes.cluster, in->set.nodes, set, sources, n, ret,
 		                            ret_imported))

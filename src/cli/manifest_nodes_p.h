@@ -7,7 +7,7 @@
 #ifndef CLI_MANIFEST_NODES_P_H
 #define CLI_MANIFEST_NODES_P_H
 
-#include "cli/command_p.h"
+#include "cli/inputs_p.h"
 #include "imports/imports.h"
 #include "load/settings.h"
 
@@ -21,6 +21,8 @@ struct manifest_nodes {
 	bool assumed;            /* nobody set them */
 	struct source source;    /* the file that has them, if any */
 	struct diag_list diags;
+	struct strbuf path;       /* private */
+	struct read_error unread; /* private */
 };
 
 struct settings_file;
@@ -41,9 +43,10 @@ bool is_file_of_nodes(const char *nodes);
 /*
  * Makes a placement of manifests with their nodes and settings: see manifests_to_placement. `path`
  * is the file of which they are a version in git, or NULL. A version needs no workloads. Returns
- * EXIT_OK, EXIT_FINDINGS with errors in `ret_imported`, or a status after a message.
+ * EXIT_OK, EXIT_FINDINGS with errors in `ret_imported`, EXIT_IO with `ret_error`, which is valid as
+ * long as `ret_imported`, or EXIT_USAGE after a message.
  */
 int place_manifests(const struct invocation *in, const char *path, struct source *sources, size_t n,
-                    struct source *ret, struct imported *ret_imported);
+                    struct source *ret, struct imported *ret_imported, struct read_error *ret_error);
 
 #endif

@@ -399,6 +399,18 @@ static void exports__have_only_new_findings(void **state)
 		"run 3 check --new-only nowhere t.txt b.txt\n");
 }
 
+static void a_missing_file_of_nodes__is_reported_once(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"workload Deployment web 3 nginx >d.yaml; commit\n"
+		"once() { run 3 \"$@\"; says \"cannot read '.*missing.json': No such\"; [ $(grep -c cannot \"$out\") = 1 ]; }\n"
+		"for words in check import whatif render 'diff d.yaml' 'diff --git HEAD'; do\n"
+		"	rm -f .faultline.yaml; once $words d.yaml --nodes missing.json\n"
+		"	echo 'nodes: missing.json' >.faultline.yaml; once $words d.yaml\n"
+		"done\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -426,6 +438,7 @@ int main(void)
 		cmocka_unit_test(excluded_files__are_skipped_in_hooks),
 		cmocka_unit_test(a_named_part__is_checked_with_its_placement),
 		cmocka_unit_test(exports__have_only_new_findings),
+		cmocka_unit_test(a_missing_file_of_nodes__is_reported_once),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
