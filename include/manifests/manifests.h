@@ -153,6 +153,11 @@ const struct src_pos *manifests_positions(const struct manifests *m, size_t *ret
  * with any others, but for exports of nodes and pods.
  */
 bool is_manifest(const struct source *source, bool any_kind);
+/*
+ * Whether a file has errors because it is a template of a Helm chart. `diags`: what manifests_add
+ * reported for it. A plain manifest can have "{{" in its texts, too.
+ */
+bool is_template(const struct source *source, const struct diag_list *diags);
 /* Whether a kustomization lists a file as a patch. `path` is relative to its directory. */
 bool lists_patch(const struct source *kustomization, const char *path);
 /*

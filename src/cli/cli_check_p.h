@@ -179,6 +179,7 @@ void check_degraded(struct analysis *healthy, struct analysis *degraded,
 struct checked_manifest {
 	const char *path;
 	const struct settings_file *nearest; /* or NULL */
+	bool is_named;    /* by the user */
 	bool is_patch;    /* a kustomization lists it as one */
 	bool has_group;   /* private */
 	bool is_template; /* of a chart, and so no YAML; nobody named it */

@@ -123,6 +123,69 @@ bool is_manifest(const struct source *source, bool any_kind)
 	return (f.other_kind || has_new_pods) && !(f.pod && f.node_name && !f.replicas);
 }
 
+/* ---- templates of Helm charts ---- */
+
+/* Whether "{{" begins a line, an item or a value. `line` has no indentation. */
+static bool begins_expression(const char *line, size_t len)
+{
+	const char *at = memmem(line, len, "{{", 2);
+	size_t before = at ? (size_t)(at - line) : 0;
+
+	if (!at || strcspn(line, "\"'#") < before)
+		return false;
+	while (before && line[before - 1] == ' ')
+		before--;
+	return !before || line[before - 1] == ':' || (before == 1 && *line == '-');
+}
+
+/* Whether a line ends with the header of a block of text, such as "|" or ">-". */
+static bool begins_block(const char *line, size_t len)
+{
+	while (len && strchr(" +-123456789", line[len - 1]))
+		len--;
+	return len && *line != '#' && strchr("|>", line[len - 1]);
+}
+
+/* Whether an expression is outside of quotes, comments and blocks of text. */
+static bool has_bare_expression(const struct source *s)
+{
+	size_t at = 0, len, block = SIZE_MAX; /* lines that are indented further are text */
+	const char *line;
+
+	while ((line = source_next_line(s, &at, &len))) {
+		size_t indent = strspn(line, " ");
+
+		if (indent >= len || indent > block)
+			continue;
+		if (begins_expression(line + indent, len - indent))
+			return true;
+		block = begins_block(line + indent, len - indent) ? indent : SIZE_MAX;
+	}
+	return false;
+}
+
+/* Whether the wrong value has an expression, or the line of an error in the syntax. */
+static bool is_at_expression(const struct source *s, const struct diag *d)
+{
+	size_t len = 0, end = (size_t)d->pos.col + d->pos.width;
+	const char *line = d->pos.line ? source_line(s, d->pos.line, &len) : "";
+	size_t first = d->pos.col && d->pos.col <= len ? d->pos.col - 1 : 0;
+
+	if (!strcmp(d->code, "FL001"))
+		return memmem(line, len, "{{", 2);
+	return memmem(line + first, (end < len ? end : len) - first, "{{", 2);
+}
+
+bool is_template(const struct source *source, const struct diag_list *diags)
+{
+	VEC_EACH(d, &diags->all)
+		if (d->severity == SEVERITY_ERROR && is_at_expression(source, d))
+			return true;
+	return diags->errors && has_bare_expression(source);
+}
+
+/* ---- patches for Kustomize ---- */
+
 static bool has_path(const struct yaml_node *patches, const char *path)
 {
 	YAML_EACH(p, patches) {
@@ -147,6 +210,8 @@ bool lists_patch(const struct source *kustomization, const char *path)
 	return has_path(yaml_get(*tree.documents.at, "patches"), path) ||
 	       has_path(yaml_get(*tree.documents.at, "patchesStrategicMerge"), path);
 }
+
+/* ---- exports ---- */
 
 bool has_room_to_check(const struct source *source, bool has_nodes)
 {

@@ -411,6 +411,25 @@ static void a_missing_file_of_nodes__is_reported_once(void **state)
 		"done\n");
 }
 
+static void a_manifest_with_braces_in_a_text__is_no_template(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"web() { workload Deployment web \"$1\" nginx; spread web; printf \"$2\"; }\n"
+		"web 3 '' >d.yaml; commit; echo 'nodes: 3x3' >.faultline.yaml\n"
+		"for text in 'a: \"b: {{ .c }}\"' 'a: b {{ .c }}' '# a: {{ .c }}' 'a: |-\\n  b\\n\\n  {{ .c }}'; do\n"
+		"	web 3 \"$text\\n\" >d.yaml; same d.yaml\n"
+		"	web three \"$text\\n\" >d.yaml; worse d.yaml; says FL041; run 1 check .; says FL041\n"
+		"	web 3 \"$text\\nx: y\\nz: [\\n\" >d.yaml; worse d.yaml; says FL001; run 1 check .\n"
+		"done\n"
+		"web three '' | sed 's/^  replicas.*/& # {{ .n }}/' >d.yaml; worse d.yaml; run 1 check .\n"
+		"skipped() { run 0 diff --git HEAD d.yaml; says 'Helm template'; run 0 check .; says 'Helm templates'; }\n"
+		"web '\"{{.n}}\"' '' >d.yaml; skipped\n"
+		"for text in '{{ if .a }}\\nb: c' 'a: |\\n  b\\n{{- end }}' 'a: \"{{ b \"c\" }}\"' 'a:\\n- {{ .b }}'; do\n"
+		"	web 3 \"$text\\n\" >d.yaml; skipped\n"
+		"done\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -439,6 +458,7 @@ int main(void)
 		cmocka_unit_test(a_named_part__is_checked_with_its_placement),
 		cmocka_unit_test(exports__have_only_new_findings),
 		cmocka_unit_test(a_missing_file_of_nodes__is_reported_once),
+		cmocka_unit_test(a_manifest_with_braces_in_a_text__is_no_template),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
