@@ -48,6 +48,7 @@ typedef VEC(struct workload_setting) workload_setting_list;
 struct manifest_settings {
 	const workload_setting_list *workloads; /* later ones override earlier ones; or NULL */
 	bool is_patch;                          /* for Kustomize, so that its resources are skipped */
+	bool is_context;                        /* checked with other nodes, so its pods need no room */
 };
 
 /*

@@ -173,8 +173,8 @@ void check_degraded(struct analysis *healthy, struct analysis *degraded,
 /* ---- check_manifests.c ---- */
 
 /*
- * Kubernetes manifests of a run. Those with the same nodes are read and checked together. They are
- * reported file by file.
+ * Kubernetes manifests of a run. Those with the same nodes are read and checked together. A file
+ * without nodes can belong to any cluster. They are reported file by file.
  */
 struct checked_manifest {
 	const char *path;
@@ -193,6 +193,7 @@ struct manifest_check {
 	const struct invocation *in;
 	struct watch *watch;
 	VEC(struct checked_manifest *) files;
+	size_t nclusters; /* with different nodes in settings */
 	VEC(struct manifest_group *) groups; /* private */
 	struct arena arena;
 };

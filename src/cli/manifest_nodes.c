@@ -83,10 +83,10 @@ bool have_same_nodes(const struct invocation *in, const struct settings_file *a,
                      const struct settings_file *b)
 {
 	const struct settings_file *x = settings_of_nodes(a), *y = settings_of_nodes(b);
-	const char *nodes = x ? x->parsed.nodes.text : USUAL_NODES;
 
 	return in->set.nodes || x == y ||
-	       (is_size(nodes) && !strcmp(nodes, y ? y->parsed.nodes.text : USUAL_NODES));
+	       (x && y && is_size(x->parsed.nodes.text) &&
+	        !strcmp(x->parsed.nodes.text, y->parsed.nodes.text));
 }
 
 void manifest_nodes_release(struct manifest_nodes *n)
@@ -111,7 +111,8 @@ int place_manifests(const struct invocation *in, const char *path, struct source
 	const struct manifest_options set = {
 		.files = files, .survive = in->set.survive, .may_be_empty = path,
 	};
-	const struct settings_file *first = settings_for(&settings, path ? path : sources->name);
+	const struct settings_file *first = NULL; /* that sets nodes */
+	const char *first_name = NULL;
 	int status = EXIT_OK;
 
 	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
@@ -119,9 +120,13 @@ int place_manifests(const struct invocation *in, const char *path, struct source
 		const struct settings_file *nearest = settings_for(&settings, name);
 
 		files[i] = settings_of_manifest(nearest, name);
-		if (!have_same_nodes(in, first, nearest))
+		if (!first) {
+			first = settings_of_nodes(nearest);
+			first_name = name;
+		}
+		if (settings_of_nodes(nearest) && !have_same_nodes(in, first, nearest))
 			status = report_argument_error("'%s' and '%s' have different 'nodes' in " SETTINGS_NAME
-			                               "; to use them together, add --nodes", sources->name, name);
+			                               "; to use them together, add --nodes", first_name, name);
 	}
 	if (status == EXIT_OK)
 		status = read_nodes(&nodes, in, first);

@@ -33,7 +33,7 @@ struct settings_file;
  */
 int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
                         const struct settings_file *nearest);
-/* Whether that function reads the same nodes with both settings. */
+/* Whether both settings lead to the same nodes. Assumed nodes differ from all that are set. */
 bool have_same_nodes(const struct invocation *in, const struct settings_file *a,
                      const struct settings_file *b);
 void manifest_nodes_release(struct manifest_nodes *n);

@@ -306,7 +306,9 @@ const struct settings_file *settings_of_nodes(const struct settings_file *f)
 
 struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name)
 {
-	return (struct manifest_settings){f ? &f->workloads : NULL, is_kustomize_patch(name)};
+	return (struct manifest_settings){
+		.workloads = f ? &f->workloads : NULL, .is_patch = is_kustomize_patch(name),
+	};
 }
 
 const struct setting *settings_exclude(const struct settings_file *f, const char *path,

@@ -275,13 +275,19 @@ static void collect_running_pods(struct manifests *m, struct room_question *q)
 
 /* ---- pods of manifests ---- */
 
+static bool is_context(const struct manifests *m, size_t file)
+{
+	return m->set.files && m->set.files[file].is_context;
+}
+
 static void collect_workloads(const struct manifests *m, uint32_t scope, struct room_question *q)
 {
 	for (size_t i = 0; i < m->daemon_sets.len; i++)
 		if (m->files.at[m->daemon_sets.at[i].file].scope == scope)
 			collect_daemons(m, &m->daemon_sets.at[i], q);
 	VEC_EACH(w, &m->workloads)
-		if (m->files.at[w->result.file].scope == scope && !w->is_ceph_pool)
+		if (m->files.at[w->result.file].scope == scope && !w->is_ceph_pool &&
+		    !is_context(m, w->result.file))
 			vec_push(&q->pods, (struct room_pods){
 				.w = w, .requests = w->requests, .pods = w->result.replicas, .zone = NO_DOMAIN,
 				.disk = scope_of_disks(m, w),
@@ -350,11 +356,12 @@ static void check_room(struct manifests *m)
 		uint32_t scope = m->files.at[file].scope;
 		bool is_known = true;
 
-		if (table_find_or_add(&scopes, scope, (uint32_t)i) != i)
+		if (is_context(m, file) || table_find_or_add(&scopes, scope, (uint32_t)i) != i)
 			continue;
 		/* It must be known what the pods of all files of a cluster request. */
 		VEC_EACH(f, &m->files)
-			is_known &= f->scope != scope || !f->has_wrong_amounts;
+			is_known &= f->scope != scope || !f->has_wrong_amounts ||
+			            is_context(m, (size_t)(f - m->files.at));
 		if (!is_known)
 			continue;
 		if (m->set.running)

@@ -328,7 +328,7 @@ static void manifests__have_their_nearest_settings(void **state)
 		"run 0 check dev/e.yaml web/w.yaml; run 1 check --nodes 3x3 dev/e.yaml web/w.yaml\n"
 		"run 0 import prod/l.yaml; says 'system: raft'\n"
 		"run 0 import dev/e.yaml; says 'replicas: .node-1-1, node-1-1, node-1-1'; [ -z \"$(grep zone-2 \"$out\")\" ]\n"
-		"run 2 import dev/e.yaml web/w.yaml; says \"different 'nodes'\"\n"
+		"run 0 import web/w.yaml dev/e.yaml; [ -z \"$(grep zone-2 \"$out\")\" ]\n"
 		/* the same nodes in two files are one cluster */
 		"budget ledger 2 >web/b.yaml; echo 'nodes: 3x3' | tee web/.faultline.yaml >>prod/.faultline.yaml\n"
 		"run 1 check .; says FL602\n"
@@ -430,6 +430,24 @@ static void a_manifest_with_braces_in_a_text__is_no_template(void **state)
 		"done\n");
 }
 
+static void a_manifest_without_nodes__belongs_to_any_cluster(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"mkdir apps pdb; { workload StatefulSet etcd 3 etcd; spread etcd; } >apps/e.yaml; budget etcd 1 >pdb/b.yaml; commit\n"
+		"budget etcd 2 >pdb/b.yaml\n"
+		"for folder in apps pdb; do for files in 'apps/e.yaml pdb/b.yaml' 'pdb/b.yaml apps/e.yaml'; do\n"
+		"	echo 'nodes: 3x4' >$folder/.faultline.yaml\n"
+		"	run 1 check $files; says FL602; says '^1 error in 2 files'; run 1 check --new-only HEAD $files\n"
+		"	run 0 import $files; says node-1-4; rm $folder/.faultline.yaml\n"
+		"done; done\n"
+		"echo 'nodes: 3x4' >apps/.faultline.yaml; commit; run 0 check --new-only HEAD apps/e.yaml pdb/b.yaml\n"
+		"echo 'nodes: 3x3' >pdb/.faultline.yaml; run 0 check apps pdb; says 'checked separately'\n"
+		"run 2 import apps/e.yaml pdb/b.yaml; says \"different 'nodes'\"\n"
+		"echo 'nodes: 1x1' >apps/.faultline.yaml; workload StatefulSet zk 3 zookeeper >z.yaml\n"
+		"run 1 check apps/e.yaml z.yaml; says \"FL601. 'zk' may end up in one zone\"\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -459,6 +477,7 @@ int main(void)
 		cmocka_unit_test(exports__have_only_new_findings),
 		cmocka_unit_test(a_missing_file_of_nodes__is_reported_once),
 		cmocka_unit_test(a_manifest_with_braces_in_a_text__is_no_template),
+		cmocka_unit_test(a_manifest_without_nodes__belongs_to_any_cluster),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
