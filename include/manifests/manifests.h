@@ -48,6 +48,7 @@ typedef VEC(struct workload_setting) workload_setting_list;
 struct manifest_settings {
 	const workload_setting_list *workloads; /* later ones override earlier ones; or NULL */
 	bool is_patch;                          /* for Kustomize, so that its resources are skipped */
+	bool is_named;                          /* by the user: a patch is read if it is complete */
 	bool is_context;                        /* checked with other nodes, so its pods need no room */
 };
 
@@ -159,8 +160,10 @@ bool is_manifest(const struct source *source, bool any_kind);
  * reported for it. A plain manifest can have "{{" in its texts, too.
  */
 bool is_template(const struct source *source, const struct diag_list *diags);
-/* Whether a kustomization lists a file as a patch. `path` is relative to its directory. */
-bool lists_patch(const struct source *kustomization, const char *path);
+/* How a kustomization lists a file. If several apply, the last one counts. */
+enum kustomize_use { KUSTOMIZE_UNUSED, KUSTOMIZE_PATCH, KUSTOMIZE_RESOURCE };
+/* `path` is relative to the directory of the kustomization. */
+enum kustomize_use find_kustomize_use(const struct source *kustomization, const char *path);
 /*
  * Whether all other files of a source are exports of nodes and pods, and there are both.
  * `has_nodes`: the nodes are known without them.

@@ -60,7 +60,8 @@ const struct settings_file *settings_of_format(const struct settings_file *f);
 const struct settings_file *settings_of_fail_on(const struct settings_file *f);
 const struct settings_file *settings_of_nodes(const struct settings_file *f);
 /* Returns what applies to a Kubernetes manifest with these nearest settings, which can be NULL. */
-struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name);
+struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name,
+                                              bool named_by_user);
 /* Returns the pattern that excludes this real path, with its file in `ret_who`, or NULL. */
 const struct setting *settings_exclude(const struct settings_file *f, const char *path,
                                             const struct settings_file **ret_who);

@@ -102,8 +102,20 @@ bool is_file_of_nodes(const char *nodes)
 	return nodes && !is_size(nodes);
 }
 
-int place_manifests(const struct invocation *in, const char *path, struct source *sources, size_t n,
-                    struct source *ret, struct imported *ret_imported, struct read_error *ret_error)
+/* Says why there is nothing to place, if patches were skipped. */
+static void explain_patches(const struct manifest_settings *files, size_t n,
+                            const struct source *source, struct diag_list *diags)
+{
+	VEC_EACH(d, &diags->all)
+		for (size_t i = 0; i < n && i + 1 < source_nfiles(source); i++)
+			if (files[i].is_patch && !d->hint && !strcmp(d->code, "FL092"))
+				diag_hint(diags, d, "a kustomization lists '%s' as a patch; use the output of "
+				          "'kustomize build'", source_file(source, i + 1)->name);
+}
+
+int place_manifests(const struct invocation *in, const char *path, bool named_by_user,
+                    struct source *sources, size_t n, struct source *ret,
+                    struct imported *ret_imported, struct read_error *ret_error)
 {
 	CLEANUP(repository_settings_release) struct repository_settings settings = {0};
 	CLEANUP(manifest_nodes_release) struct manifest_nodes nodes = {0};
@@ -119,7 +131,7 @@ int place_manifests(const struct invocation *in, const char *path, struct source
 		const char *name = path ? path : sources[i].name;
 		const struct settings_file *nearest = settings_for(&settings, name);
 
-		files[i] = settings_of_manifest(nearest, name);
+		files[i] = settings_of_manifest(nearest, name, named_by_user);
 		if (!first) {
 			first = settings_of_nodes(nearest);
 			first_name = name;
@@ -138,6 +150,7 @@ int place_manifests(const struct invocation *in, const char *path, struct source
 		if (!manifests_to_placement(nodes.cluster, in->set.nodes, set, sources, n, ret,
 		                            ret_imported))
 			status = EXIT_FINDINGS;
+		explain_patches(files, n, ret, &ret_imported->diags);
 	} else {
 		source_from_text(ret, sources[0].name, "", 0);
 		for (size_t i = 0; i < n; i++)

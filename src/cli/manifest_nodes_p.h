@@ -46,7 +46,8 @@ bool is_file_of_nodes(const char *nodes);
  * EXIT_OK, EXIT_FINDINGS with errors in `ret_imported`, EXIT_IO with `ret_error`, which is valid as
  * long as `ret_imported`, or EXIT_USAGE after a message.
  */
-int place_manifests(const struct invocation *in, const char *path, struct source *sources, size_t n,
-                    struct source *ret, struct imported *ret_imported, struct read_error *ret_error);
+int place_manifests(const struct invocation *in, const char *path, bool named_by_user,
+                    struct source *sources, size_t n, struct source *ret,
+                    struct imported *ret_imported, struct read_error *ret_error);
 
 #endif

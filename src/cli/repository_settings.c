@@ -250,7 +250,7 @@ struct settings_file *settings_for_all(struct repository_settings *s, const char
 
 #define MAX_KUSTOMIZATION_BYTES ((size_t)1 << 20)
 
-static bool is_patch_in(const char *folder, const char *path)
+static enum kustomize_use find_use_in(const char *folder, const char *path)
 {
 	static const char *const names[] = {"kustomization.yaml", "kustomization.yml", "Kustomization"};
 	const char *relative = path_relative_to(path, folder), *why;
@@ -261,24 +261,26 @@ static bool is_patch_in(const char *folder, const char *path)
 
 		sb_addf(&file, "%s/%s", folder, names[i]);
 		if (settings_read_file(&source, sb_text(&file), names[i], MAX_KUSTOMIZATION_BYTES, &why))
-			return lists_patch(&source, relative);
+			return find_kustomize_use(&source, relative);
 	}
-	return false;
+	return KUSTOMIZE_UNUSED;
 }
 
 /* A patch can look like a whole resource. Kustomizations are searched where settings are. */
 static bool is_kustomize_patch(const char *name)
 {
 	CLEANUP(free_pointer) char *folder = folder_of(name), *path = path_in_real_folder(name);
+	enum kustomize_use use = KUSTOMIZE_UNUSED;
 
 	while (folder && path && *folder) {
-		if (is_patch_in(folder, path))
-			return true;
+		enum kustomize_use here = find_use_in(folder, path);
+
+		use = here > use ? here : use;
 		if (is_top(folder))
 			break;
 		*strrchr(folder, '/') = '\0';
 	}
-	return false;
+	return use == KUSTOMIZE_PATCH;
 }
 
 /* ---- effective settings ---- */
@@ -304,10 +306,12 @@ const struct settings_file *settings_of_nodes(const struct settings_file *f)
 	return f;
 }
 
-struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name)
+struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name,
+                                              bool named_by_user)
 {
 	return (struct manifest_settings){
 		.workloads = f ? &f->workloads : NULL, .is_patch = is_kustomize_patch(name),
+		.is_named = named_by_user,
 	};
 }
 

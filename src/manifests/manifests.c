@@ -454,7 +454,8 @@ void manifests_free(struct manifests *m)
 	cluster_free(m->named_cluster);
 	arena_release(&m->arena);
 	free_all(m->files.at, m->workloads.at, m->budgets.at, m->operated.at, m->daemon_sets.at,
-	         m->other_pods.at, m->running.at, m->rooms.at, m->results.at, m->positions.at, m);
+	         m->other_pods.at, m->running.at, m->rooms.at, m->results.at, m->positions.at,
+	         m->unchecked.at, m);
 }
 
 /*
@@ -569,6 +570,8 @@ void manifests_check(struct manifests *m)
 	}
 	for (size_t i = 0; i < m->operated.len; i++)
 		read_operator_resource(&m->operated.at[i]);
+	VEC_EACH(r, &m->unchecked)
+		report_unchecked_resource(r);
 	/*
 	 * The least number of pods that an autoscaler keeps replaces the one in the workload. If a
 	 * single pod is enough for it, the workload is checked as it is written. Workloads without pods

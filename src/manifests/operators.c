@@ -762,7 +762,7 @@ static void read_cockroach(const struct resource *r)
 	struct arena *a = &r->m->arena;
 
 	if (!nodes) { /* a patch for Kustomize, or a cluster of another operator */
-		report_unknown_resource(r);
+		report_unchecked_resource(r);
 		return;
 	}
 	struct workload *w = add_workload(r, r->name, nodes, 3);

@@ -198,7 +198,7 @@ static bool has_path(const struct yaml_node *patches, const char *path)
 	return false;
 }
 
-bool lists_patch(const struct source *kustomization, const char *path)
+enum kustomize_use find_kustomize_use(const struct source *kustomization, const char *path)
 {
 	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
 	CLEANUP(diag_release) struct diag_list ignored = {0};
@@ -206,9 +206,13 @@ bool lists_patch(const struct source *kustomization, const char *path)
 
 	if (!memmem(kustomization->text, kustomization->len, name, strlen(name)) ||
 	    !yaml_tree_read(&tree, kustomization, &ignored) || !tree.documents.len)
-		return false;
-	return has_path(yaml_get(*tree.documents.at, "patches"), path) ||
-	       has_path(yaml_get(*tree.documents.at, "patchesStrategicMerge"), path);
+		return KUSTOMIZE_UNUSED;
+	const struct yaml_node *top = *tree.documents.at;
+	if (has_path(yaml_get(top, "resources"), path))
+		return KUSTOMIZE_RESOURCE;
+	return has_path(yaml_get(top, "patches"), path) ||
+	       has_path(yaml_get(top, "patchesStrategicMerge"), path) ? KUSTOMIZE_PATCH :
+	                                                                KUSTOMIZE_UNUSED;
 }
 
 /* ---- exports ---- */

@@ -416,24 +416,24 @@ static void read_rolling_update(const struct resource *r, struct workload *w)
 		w->unavailable = 1;
 }
 
-static bool is_listed_patch(const struct resource *r)
+/* In a file that the user named, resources are read if they have their required fields. */
+static bool is_skipped_patch(const struct resource *r)
 {
-	return r->m->set.files && r->m->set.files[r->file].is_patch;
+	return is_listed_patch(r) && !r->m->set.files[r->file].is_named;
 }
 
 /*
  * Returns whether a resource has what every workload needs: labels, and containers with images.
  * Patches for Kustomize set only some fields.
  */
-static bool is_complete(const struct resource *r, const struct yaml_node *template)
+static bool is_complete(const struct yaml_node *template)
 {
 	const struct yaml_node *containers = yaml_path(template, "spec.containers");
 
 	YAML_EACH(c, containers)
 		if (!yaml_get(c, "image"))
 			return false;
-	return containers && containers->first && yaml_get(r->spec, "replicas") &&
-	       yaml_path(template, "metadata.labels");
+	return containers && containers->first && yaml_path(template, "metadata.labels");
 }
 
 static void read_pod_template(const struct resource *r)
@@ -446,8 +446,13 @@ static void read_pod_template(const struct resource *r)
 	/* in these versions, a missing selector is that of the labels in the template */
 	bool old = !strcmp(r->group, "extensions") || !strcmp(r->version, "apps/v1beta1");
 	/* a patch for Kustomize, or an Argo Rollout for a Deployment that is read itself */
-	if (is_listed_patch(r) || !template || (!selector && !old && !is_complete(r, template)))
+	if (!template || (is_listed_patch(r) && !is_complete(template)) ||
+	    (!selector && !old && !(is_complete(template) && yaml_get(r->spec, "replicas"))))
 		return;
+	if (is_skipped_patch(r)) {
+		vec_push(&r->m->unchecked, *r);
+		return;
+	}
 	struct workload *w = add_workload(r, r->name, yaml_get(r->spec, "replicas"), 1);
 
 	w->rules.labels = read_labels(&m->arena, yaml_path(template, "metadata.labels"), NULL);
@@ -482,7 +487,7 @@ void read_daemon_set(const struct resource *r)
 		.file = r->file,
 	};
 
-	if (is_listed_patch(r))
+	if (is_skipped_patch(r) || (is_listed_patch(r) && !is_complete(template)))
 		return;
 	add_other_pods(r, template);
 	if (!spec || (r->m->cluster && !r->m->cluster->has_amounts))
@@ -498,7 +503,7 @@ static void read_other_resource(const struct resource *r)
 	const struct yaml_node *job = yaml_path(r->spec, "jobTemplate.spec");
 
 	add_other_pods(r, !strcmp(r->kind, "Pod") ? r->node : yaml_get(job ? job : r->spec, "template"));
-	report_unknown_resource(r);
+	vec_push(&r->m->unchecked, *r);
 }
 
 static void read_budget(const struct resource *r)
@@ -512,8 +517,12 @@ static void read_budget(const struct resource *r)
 	};
 
 	check_keys(r, r->spec, keys);
-	if (is_listed_patch(r) || !yaml_get(r->spec, "selector")) /* a patch for Kustomize */
+	if (!yaml_get(r->spec, "selector")) /* a patch for Kustomize */
 		return;
+	if (is_skipped_patch(r)) {
+		vec_push(&r->m->unchecked, *r);
+		return;
+	}
 	/* in the beta version, an empty selector matches no pod */
 	if (!selector.first && !strcmp(r->version, "policy/v1beta1"))
 		selector.missing = true;
@@ -537,7 +546,7 @@ static void read_storage_class(const struct resource *r)
 		.next = r->m->classes,
 	};
 
-	if (is_listed_patch(r) || !provisioner) /* a patch for Kustomize */
+	if (is_skipped_patch(r) || !provisioner) /* a patch for Kustomize */
 		return;
 	r->m->classes = arena_copy(&r->m->arena, &c, sizeof(c));
 }
@@ -551,7 +560,7 @@ static void read_autoscaler(const struct resource *r)
 		r->m->autoscalers,
 	};
 
-	if (kind && name && !is_listed_patch(r))
+	if (kind && name && !is_skipped_patch(r))
 		r->m->autoscalers = arena_copy(&r->m->arena, &a, sizeof(a));
 }
 
@@ -618,11 +627,12 @@ static void read_resource(struct resource *r)
 			kinds[i].read(r);
 			return;
 		}
-	if (is_listed_patch(r))
-		return;
-	if (is_operator_resource(r->kind, r->group))
+	bool is_operated = is_operator_resource(r->kind, r->group);
+	if (is_operated && is_listed_patch(r)) /* most of its fields are optional */
+		vec_push(&r->m->unchecked, *r);
+	else if (is_operated)
 		vec_push(&r->m->operated, *r);
-	else
+	else if (!is_listed_patch(r))
 		read_other_resource(r);
 }
 

@@ -1,5 +1,5 @@
 /*
- * unknown_resources - custom resources that create pods, but are not read: see workloads_p.h
+ * unknown_resources - resources that may create pods, but are not read: see workloads_p.h
  *
  * Without a note, such a file would look as if it had been checked.
  */
@@ -47,7 +47,7 @@ static bool has_several_pods(const struct yaml_node *node, unsigned depth)
 	return false;
 }
 
-void report_unknown_resource(const struct resource *r)
+static void report_unknown_resource(const struct resource *r)
 {
 	struct diag_list *diags = r->m->files.at[r->file].diags;
 	const struct yaml_node *name = yaml_path(r->node, "metadata.name");
@@ -60,4 +60,29 @@ void report_unknown_resource(const struct resource *r)
 	d->service = r->name;
 	diag_hint(diags, d, "check what its operator creates: kubectl get statefulsets,deployments,pdb -o yaml | "
 	                    "faultline check -");
+}
+
+static void report_patch(const struct resource *r)
+{
+	struct diag_list *diags = r->m->files.at[r->file].diags;
+	const struct yaml_node *name = yaml_path(r->node, "metadata.name");
+	struct diag *d = diag_add(diags, "FL605", SEVERITY_NOTE, name ? name->pos : r->node->pos,
+	                          "%s '%s' is not checked: a kustomization lists its file as a patch",
+	                          r->kind, r->name);
+
+	d->service = r->name;
+	diag_hint(diags, d, "check the result: kustomize build DIR | faultline check -");
+}
+
+bool is_listed_patch(const struct resource *r)
+{
+	return r->m->set.files && r->m->set.files[r->file].is_patch;
+}
+
+void report_unchecked_resource(const struct resource *r)
+{
+	if (is_listed_patch(r))
+		report_patch(r);
+	else
+		report_unknown_resource(r);
 }

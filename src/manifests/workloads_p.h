@@ -147,6 +147,7 @@ struct manifests {
 	VEC(struct workload) workloads;
 	VEC(struct budget) budgets;
 	VEC(struct resource) operated; /* of operators; they refer to each other */
+	VEC(struct resource) unchecked; /* may get a note */
 	const struct storage_class *classes;
 	const struct autoscaler *autoscalers;
 	const struct jetstream_config *jetstream_configs;
@@ -247,8 +248,10 @@ void read_operator_resource(const struct resource *r);
 
 /* ---- unknown_resources.c ---- */
 
-/* Adds a note if a custom resource seems to create several pods. */
-void report_unknown_resource(const struct resource *r);
+/* Whether a kustomization lists the file of a resource as a patch. */
+bool is_listed_patch(const struct resource *r);
+/* Adds a note for a patch, or if a custom resource seems to create several pods. */
+void report_unchecked_resource(const struct resource *r);
 
 /* ---- selector_findings.c ---- */
 

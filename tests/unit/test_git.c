@@ -448,6 +448,26 @@ static void a_manifest_without_nodes__belongs_to_any_cluster(void **state)
 		"run 1 check apps/e.yaml z.yaml; says \"FL601. 'zk' may end up in one zone\"\n");
 }
 
+static void a_complete_workload_in_a_patch__is_checked_if_it_is_named(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"{ workload StatefulSet etcd 3 etcd; spread etcd; } >e.yaml; echo 'nodes: 3x3' >.faultline.yaml\n"
+		"printf 'apiVersion: rabbitmq.com/v1beta1\\nkind: RabbitmqCluster\\nmetadata: {name: q}\\nspec: {replicas: 3}\\n' >q.yaml\n"
+		"budget etcd 2 >b.yaml; echo 'patches: [{path: e.yaml}, {path: q.yaml}, {path: b.yaml}]' >kustomization.yaml; commit\n"
+		"run 1 check e.yaml b.yaml; says FL602\n"
+		"workload StatefulSet etcd 3 etcd >e.yaml; worse e.yaml; says FL601; run 0 whatif e.yaml kill zone-2\n"
+		"run 0 check -q .; says \"FL605. StatefulSet 'etcd' is not checked\"; says \"FL605. PodDisruptionBudget\"\n"
+		"(export PRE_COMMIT=1; run 0 check -q e.yaml; says FL605; run 0 diff --git HEAD e.yaml; says 'as a patch')\n"
+		"run 0 check -q q.yaml; says FL605; run 0 diff --git HEAD q.yaml; says 'as a patch'\n"
+		"run 1 whatif q.yaml kill zone-1; says \"lists 'q.yaml' as a patch\"\n"
+		"sed 's/image: etcd/name: etcd/' e.yaml >b.yaml; run 0 check --fail-on note b.yaml\n"
+		"echo 'resources: [e.yaml]' >>kustomization.yaml; run 1 check .; says FL601\n"
+		/* a note doesn't prevent a placement */
+		"sed 's/Rabbitmq/Other/' q.yaml >o.yaml; run 0 check o.yaml e.yaml --select FL605; says OtherCluster\n"
+		"run 0 whatif e.yaml o.yaml q.yaml kill zone-2\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -478,6 +498,7 @@ int main(void)
 		cmocka_unit_test(a_missing_file_of_nodes__is_reported_once),
 		cmocka_unit_test(a_manifest_with_braces_in_a_text__is_no_template),
 		cmocka_unit_test(a_manifest_without_nodes__belongs_to_any_cluster),
+		cmocka_unit_test(a_complete_workload_in_a_patch__is_checked_if_it_is_named),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
