@@ -468,6 +468,21 @@ static void a_complete_workload_in_a_patch__is_checked_if_it_is_named(void **sta
 		"run 0 whatif e.yaml o.yaml q.yaml kill zone-2\n");
 }
 
+static void a_lack_of_room__is_new_if_it_was_undecided(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"ceph() {\n"
+		"	printf 'faultline: 1\\nlevels: [host]\\ntopology: [h1, h2, h3, h4, h5]\\ndomains: {host: {capacity: 20TB}}\\n'\n"
+		"	printf 'services:\\n  vms:\\n    system: ceph\\n    size: %s\\n    survive: [host]\\n' $1\n"
+		"	printf '    shards: {generate: {count: 200000, replicas: 3, spread: [host], method: round-robin}}\\n'\n"
+		"}\n"
+		"ceph 14MB >c.yaml; commit; run 0 check c.yaml; says \"FL313. can't determine\"\n"
+		"run 0 check --new-only HEAD --fail-on note c.yaml; ceph 140MB >c.yaml\n"
+		"run 1 check --new-only HEAD --fail-on note c.yaml; says 'FL313.*no room'\n"
+		"run 1 diff --git HEAD --fail-on any c.yaml; says 'FL313.*no room'\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -499,6 +514,7 @@ int main(void)
 		cmocka_unit_test(a_manifest_with_braces_in_a_text__is_no_template),
 		cmocka_unit_test(a_manifest_without_nodes__belongs_to_any_cluster),
 		cmocka_unit_test(a_complete_workload_in_a_patch__is_checked_if_it_is_named),
+		cmocka_unit_test(a_lack_of_room__is_new_if_it_was_undecided),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

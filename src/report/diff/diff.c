@@ -494,6 +494,14 @@ static void add_goal(struct strbuf *sb, const char *message)
 	sb_addn(sb, from, end ? (size_t)(end - from) : strlen(from));
 }
 
+/* Returns whether a finding says that a rule has no result. FL313 is used with and without one. */
+static bool is_undecided(const struct diag *f)
+{
+	static const char start[] = "can't determine ";
+
+	return !strncmp(f->message, start, strlen(start));
+}
+
 /*
  * Returns the text that identifies a finding. Code and service come first, so that sorting puts
  * related findings together. Names contain no newline, so it separates the parts.
@@ -509,6 +517,7 @@ static const char *make_finding_key(struct arena *a, const struct diff *d, enum 
 
 	for (size_t i = 0; i < COUNT_OF(parts); i++)
 		sb_addf(&sb, "%s\n", parts[i] ? parts[i] : "");
+	sb_add(&sb, is_undecided(f) ? "undecided\n" : "\n");
 	if (detail != KEY_OF_ANY_SEVERITY)
 		sb_addf(&sb, "%s\n", severity_name(f->severity));
 	for (size_t i = 0; f->domains && f->domains[i] && detail == KEY_WITH_DOMAINS; i++)
