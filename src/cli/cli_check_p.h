@@ -59,6 +59,8 @@ struct settings_file *settings_for_all(struct repository_settings *s, const char
 const struct settings_file *settings_of_format(const struct settings_file *f);
 const struct settings_file *settings_of_fail_on(const struct settings_file *f);
 const struct settings_file *settings_of_nodes(const struct settings_file *f);
+/* Returns the nearest settings that have errors or can't be read, or NULL. */
+struct settings_file *settings_with_errors(struct settings_file *f);
 /* Returns what applies to a Kubernetes manifest with these nearest settings, which can be NULL. */
 struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name,
                                               bool named_by_user);

@@ -113,6 +113,25 @@ static void explain_patches(const struct manifest_settings *files, size_t n,
 				          "'kustomize build'", source_file(source, i + 1)->name);
 }
 
+/* Moves the errors of a settings file, and its text, to the result of place_manifests. */
+static int take_settings_errors(struct settings_file *f, struct source *ret,
+                                struct imported *ret_imported, struct read_error *ret_error)
+{
+	*ret_imported = (struct imported){.any = true, .manifests = true, .diags = f->diags};
+	f->diags = (struct diag_list){0};
+	f->source.name = arena_strdup(&ret_imported->arena, f->source.name);
+	if (f->why) {
+		ret_error->path = f->source.name;
+		ret_error->why = arena_strdup(&ret_imported->arena, f->why);
+		return EXIT_IO;
+	}
+	source_add_export(ret, &f->source);
+	f->source = (struct source){0};
+	VEC_EACH(d, &ret_imported->diags.all)
+		d->pos.file = d->also.file = 1;
+	return EXIT_FINDINGS;
+}
+
 int place_manifests(const struct invocation *in, const char *path, bool named_by_user,
                     struct source *sources, size_t n, struct source *ret,
                     struct imported *ret_imported, struct read_error *ret_error)
@@ -125,18 +144,22 @@ int place_manifests(const struct invocation *in, const char *path, bool named_by
 	};
 	const struct settings_file *first = NULL; /* that sets nodes */
 	const char *first_name = NULL;
+	struct settings_file *invalid = NULL;
 	int status = EXIT_OK;
 
 	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
 		const char *name = path ? path : sources[i].name;
-		const struct settings_file *nearest = settings_for(&settings, name);
+		struct settings_file *nearest = in->set.no_settings ? NULL : settings_for(&settings, name);
 
 		files[i] = settings_of_manifest(nearest, name, named_by_user);
 		if (!first) {
 			first = settings_of_nodes(nearest);
 			first_name = name;
 		}
-		if (settings_of_nodes(nearest) && !have_same_nodes(in, first, nearest))
+		invalid = settings_with_errors(nearest);
+		if (invalid)
+			status = EXIT_FINDINGS;
+		else if (settings_of_nodes(nearest) && !have_same_nodes(in, first, nearest))
 			status = report_argument_error("'%s' and '%s' have different 'nodes' in " SETTINGS_NAME
 			                               "; to use them together, add --nodes", first_name, name);
 	}
@@ -156,5 +179,5 @@ int place_manifests(const struct invocation *in, const char *path, bool named_by
 		for (size_t i = 0; i < n; i++)
 			source_release(&sources[i]);
 	}
-	return status;
+	return invalid ? take_settings_errors(invalid, ret, ret_imported, ret_error) : status;
 }

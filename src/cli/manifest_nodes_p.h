@@ -43,8 +43,8 @@ bool is_file_of_nodes(const char *nodes);
 /*
  * Makes a placement of manifests with their nodes and settings: see manifests_to_placement. `path`
  * is the file of which they are a version in git, or NULL. A version needs no workloads. Returns
- * EXIT_OK, EXIT_FINDINGS with errors in `ret_imported`, EXIT_IO with `ret_error`, which is valid as
- * long as `ret_imported`, or EXIT_USAGE after a message.
+ * EXIT_OK, EXIT_FINDINGS with errors of the manifests or their settings in `ret_imported`, EXIT_IO
+ * with `ret_error`, which is valid as long as `ret_imported`, or EXIT_USAGE after a message.
  */
 int place_manifests(const struct invocation *in, const char *path, bool named_by_user,
                     struct source *sources, size_t n, struct source *ret,

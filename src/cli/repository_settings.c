@@ -306,6 +306,13 @@ const struct settings_file *settings_of_nodes(const struct settings_file *f)
 	return f;
 }
 
+struct settings_file *settings_with_errors(struct settings_file *f)
+{
+	while (f && !f->why && !f->diags.errors)
+		f = f->parent;
+	return f;
+}
+
 struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name,
                                               bool named_by_user)
 {

@@ -483,6 +483,24 @@ static void a_lack_of_room__is_new_if_it_was_undecided(void **state)
 		"run 1 diff --git HEAD --fail-on any c.yaml; says 'FL313.*no room'\n");
 }
 
+static void errors_in_settings__are_reported_by_all_commands(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"workload Deployment web 3 nginx >in/d.yaml; echo 'nodes: 3x3' >in/.faultline.yaml; commit\n"
+		"all() {\n"
+		"	for words in check import whatif render 'diff in/d.yaml' 'diff --git HEAD'; do\n"
+		"		run $1 $words in/d.yaml; says \"$2\"\n"
+		"	done\n"
+		"}\n"
+		"echo 'workloads: {web: {sistem: etcd}}' >.faultline.yaml; all 1 '^.faultline.yaml:1:.*FL020'\n"
+		"run 1 whatif in/d.yaml --format json; says FL020\n"
+		"run 1 diff --git HEAD in/d.yaml --format markdown; says 'has invalid settings'\n"
+		"run 0 diff --git HEAD p.yaml in/p.yaml; [ $(grep -c 'faultline.yaml has errors' \"$out\") = 1 ]\n"
+		"rm in/.faultline.yaml; echo 'nodes: [{{' >.faultline.yaml; all 1 '^.faultline.yaml:.*FL0'\n"
+		"rm .faultline.yaml; mkdir .faultline.yaml; all 3 \"cannot read '.faultline.yaml'\"\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -515,6 +533,7 @@ int main(void)
 		cmocka_unit_test(a_manifest_without_nodes__belongs_to_any_cluster),
 		cmocka_unit_test(a_complete_workload_in_a_patch__is_checked_if_it_is_named),
 		cmocka_unit_test(a_lack_of_room__is_new_if_it_was_undecided),
+		cmocka_unit_test(errors_in_settings__are_reported_by_all_commands),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
