@@ -104,15 +104,17 @@ void each_failure_load(struct loads *l, const struct state *start, const struct 
 struct follower_order { uint32_t shard; const uint16_t *order; };
 struct follower_orders {
 	VEC(struct follower_order) shards; /* in the order of the file */
+	bool tried;                        /* some failure is required, and was tried */
 	/* the machine that must still carry more than it may after a failure, or NO_DOMAIN */
 	domain_id overloaded;
 	struct machine_load load;
 };
 
 /*
- * Lets followers change places where the list decides who leads next, until no required failure
- * overloads a machine. Leaders stay, and so do the members of each shard. Leaves out the shards in
- * `fixed`, which can be NULL, and the other services if one is given. The orders are in the arena.
+ * Lets followers change places where the list decides who leads next, until no single required
+ * failure overloads a machine. Leaders stay, and so do the members of each shard. Leaves out shards
+ * with erasure coding, those in `fixed`, which can be NULL, and the other services if one is given.
+ * The orders are in the arena.
  */
 void order_followers(struct engine *e, uint32_t service, const bool *fixed, struct watch *watch,
                      struct arena *arena, struct follower_orders *ret);

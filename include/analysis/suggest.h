@@ -128,6 +128,9 @@ struct suggestions {
 	/* the rest is only from suggest_leaders() */
 	bool unpriced;                    /* the file lacks prices, or traffic */
 	bool knows_load;                  /* the file has loads */
+	bool tried_failures;              /* these were checked after some failure */
+	bool requires_shared;             /* a requirement can keep leaders out of shared domains */
+	uint32_t with_fragments;          /* first service with erasure coding, or NO_SERVICE */
 	/* the machine that must still carry more than it may after a failure, or NO_DOMAIN */
 	domain_id overloaded;
 	struct machine_load load;
@@ -157,7 +160,8 @@ void suggest_for_shard(const struct state *start, uint32_t shard, struct suggest
  * Finds cheaper leaders for all services, or for one. If another leader reduces the cost of a
  * shard's writes by more than 10%, the two replicas swap places. The requirements stay met as
  * before. If the file has loads, also finds another order of followers for the shards that keep
- * their leader: see order_followers().
+ * their leader: see order_followers(). Leaves out shards with erasure coding, in which each position
+ * of the list has another fragment.
  */
 void suggest_leaders(struct analysis *a, uint32_t service, struct suggestions *ret);
 void suggestions_release(struct suggestions *s);

@@ -96,12 +96,16 @@ static struct busy pop_busy(struct reordering *o)
 
 /* ---- the start ---- */
 
-/* Returns whether the order of the list decides who leads next, and all members can lead. */
+/*
+ * Returns whether the order of the list decides who leads next, and all members can lead and have
+ * the same data.
+ */
 static bool can_reorder(const struct reordering *o, uint32_t service, uint32_t shard)
 {
 	const uint8_t *roles = shard_roles(o->m, shard);
 
-	if (!o->m->services[service].sem.leads_in_order || o->l->first[shard] != 0)
+	if (!o->m->services[service].sem.leads_in_order || o->l->first[shard] != 0 ||
+	    shard_semantics(o->m, shard)->min_fragments > 1)
 		return false;
 	for (uint32_t i = 0; i < shard_size(o->m, shard); i++)
 		if (roles[i] != ROLE_VOTER)
@@ -418,6 +422,7 @@ void order_followers(struct engine *e, uint32_t service, const bool *fixed, stru
 		else
 			c->hopeless = true;
 	}
+	ret->tried = o.failures.len > 1;
 	list_changed_orders(&o, ret);
 	find_overload_left(&o, ret);
 	loads_free(o.l);
