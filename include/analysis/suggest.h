@@ -143,6 +143,9 @@ struct suggestions {
 bool need_stays_broken(const struct suggestions *s, const struct model *m,
                        const struct broken_need *need);
 
+/* Returns whether the replicas that haven't failed are too few to have the data of the shard. */
+bool has_nothing_to_copy(const struct state *s, uint32_t shard);
+
 void analysis_suggest(struct analysis *a, const struct suggest_question *q,
                       struct suggestions *ret);
 /*

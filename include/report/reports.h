@@ -214,6 +214,8 @@ struct suggest_report {
 
 /* CSV has the moves or leader changes. */
 void suggest_print(FILE *out, enum format format, const struct suggest_report *r);
+/* Adds a line for each limit or side effect of the moves, for formats that have only the moves. */
+void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r);
 
 /* ---- traffic report ---- */
 

@@ -38,7 +38,7 @@ static bool is_goal_missed(const struct infeasibility *left, const void *goal)
  */
 struct move_record { struct replica_move move; uint32_t nmoves; };
 
-struct row_output { FILE *out; const struct model *m; };
+struct row_output { FILE *out; const struct model *m; const struct state *state; };
 
 /* Writes the moves of a shard as soon as they are known. */
 static void write_moves(void *context, const struct shard_moves *g)
@@ -69,6 +69,8 @@ static void write_moves(void *context, const struct shard_moves *g)
 			sb_add_goals(&texts[SENTENCE], m, &g->why_incomplete->missed);
 			sb_addc(&texts[SENTENCE], '.');
 		}
+		if (has_nothing_to_copy(w->state, g->shard))
+			sb_add(&texts[SENTENCE], " The moves don't bring back its data.");
 		if (!g->fewest)
 			sb_add(&texts[SENTENCE], " Fewer moves may be enough: the search limit was reached.");
 		query_write_row(w->out, record.text, record.len, texts, TEXTS);
@@ -119,7 +121,7 @@ static int write_suggestions(void *context, FILE *out)
 {
 	const struct ui *ui = context;
 	struct watch watch = {.deadline = watch_now() + MAX_SECONDS};
-	struct row_output w = {out, ui->m};
+	struct row_output w = {out, ui->m, ui->state};
 	struct suggest_question q = {.service = NO_SERVICE, .found = write_moves, .context = &w};
 	CLEANUP(suggestions_release) struct suggestions s = {0};
 
