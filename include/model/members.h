@@ -7,6 +7,7 @@
 #define MODEL_MEMBERS_H
 
 #include "base/csr.h"
+#include "base/table.h"
 #include "model/model.h"
 
 /*
@@ -107,7 +108,7 @@ struct model *model_with_missing_services(const struct model *m, const struct mi
 
 enum machine_use {
 	MACHINE_USABLE,
-	MACHINE_LAST_CHOICE, /* usable, but only has services that share no machine with this one */
+	MACHINE_LAST_CHOICE, /* usable, but belongs to another cluster */
 	MACHINE_OF_OTHERS,   /* runs a system that the service shares no machine with */
 };
 
@@ -115,6 +116,8 @@ struct machines {
 	const struct model *m;
 	uint32_t *system_of;   /* [service] equal for services of one system */
 	uint32_t *cluster_of;  /* [service] equal if they share a machine, also through others */
+	uint32_t *own_cluster_of; /* [service] the same, but only through services of its system */
+	struct table first_on; /* from a domain and a system to its first service there */
 	uint32_t *any_on;      /* [domain] some service with a replica there, or NO_SERVICE */
 	struct csr systems_on; /* [domain] the systems with replicas there, maybe repeated */
 	VEC(struct added_system { domain_id domain; uint32_t system; }) added;

@@ -71,23 +71,47 @@ static uint32_t find_cluster(uint32_t *clusters, uint32_t service)
 	return service;
 }
 
+static void join_clusters(uint32_t *clusters, uint32_t a, uint32_t b)
+{
+	uint32_t first = find_cluster(clusters, a);
+
+	clusters[first] = find_cluster(clusters, b);
+}
+
 static void find_clusters(struct machines *k)
 {
 	const struct model *m = k->m;
 
 	memset(k->any_on, 0xff, m->ndomains * sizeof(*k->any_on));
 	for (uint32_t s = 0; s < m->nservices; s++)
-		k->cluster_of[s] = s;
+		k->cluster_of[s] = k->own_cluster_of[s] = s;
 	for (uint32_t s = 0; s < m->nservices; s++)
 		for (uint32_t i = first_replica_of(m, s); i < end_of_replicas(m, s); i++) {
 			uint32_t *on = &k->any_on[m->replicas[i]];
 
+			if (*on == s)
+				continue;
 			if (*on != NO_SERVICE)
-				k->cluster_of[find_cluster(k->cluster_of, *on)] = find_cluster(k->cluster_of, s);
+				join_clusters(k->cluster_of, *on, s);
+			uint64_t key = hash_pair(m->replicas[i], k->system_of[s]);
+			join_clusters(k->own_cluster_of, table_find_or_add(&k->first_on, key, s), s);
 			*on = s;
 		}
-	for (uint32_t s = 0; s < m->nservices; s++)
+	for (uint32_t s = 0; s < m->nservices; s++) {
 		k->cluster_of[s] = find_cluster(k->cluster_of, s);
+		k->own_cluster_of[s] = find_cluster(k->own_cluster_of, s);
+	}
+}
+
+/* If the domain runs the system of the service, other systems on it don't matter. */
+static bool has_other_cluster(const struct machines *k, uint32_t service, domain_id d)
+{
+	if (k->any_on[d] == NO_SERVICE)
+		return false;
+	uint32_t at = table_first(&k->first_on, hash_pair(d, k->system_of[service]));
+	if (at != TABLE_END)
+		return k->own_cluster_of[table_value(&k->first_on, at)] != k->own_cluster_of[service];
+	return k->cluster_of[k->any_on[d]] != k->cluster_of[service];
 }
 
 void machines_begin(struct machines *k, const struct model *m)
@@ -95,6 +119,7 @@ void machines_begin(struct machines *k, const struct model *m)
 	*k = (struct machines){.m = m};
 	k->system_of = xcalloc(m->nservices + 1ul, sizeof(*k->system_of));
 	k->cluster_of = xcalloc(m->nservices + 1ul, sizeof(*k->cluster_of));
+	k->own_cluster_of = xcalloc(m->nservices + 1ul, sizeof(*k->own_cluster_of));
 	k->any_on = xcalloc(m->ndomains, sizeof(*k->any_on));
 	find_systems(k);
 	find_clusters(k);
@@ -103,7 +128,8 @@ void machines_begin(struct machines *k, const struct model *m)
 
 void machines_end(struct machines *k)
 {
-	free_all(k->system_of, k->cluster_of, k->any_on, k->added.at);
+	free_all(k->system_of, k->cluster_of, k->own_cluster_of, k->any_on, k->added.at);
+	table_release(&k->first_on);
 	csr_release(&k->systems_on);
 }
 
@@ -178,11 +204,9 @@ enum machine_use *machine_uses(const struct machines *k, uint32_t service)
 	CLEANUP(free_pointer) bool *neighbors = find_neighbors(k, service, 0);
 
 	for (domain_id d = 1; d < k->m->ndomains; d++) {
-		uint32_t other = k->any_on[d];
-
 		if (!is_usable(k, service, neighbors, d))
 			uses[d] = MACHINE_OF_OTHERS;
-		else if (other != NO_SERVICE && k->cluster_of[other] != k->cluster_of[service])
+		else if (has_other_cluster(k, service, d))
 			uses[d] = MACHINE_LAST_CHOICE;
 	}
 	if (!k->added.len)

@@ -68,6 +68,11 @@ static void another_cluster_of_the_system__is_the_last_choice(void **state)
 	assert_uses("  a: {system: kafka, replicas: [n1, n2]}\n"
 	            "  b: {system: kafka, replicas: [n3, n4]}\n"
 	            "  c: {system: etcd, replicas: [n4, n5]}\n", "a", "uull-u");
+	/* a service on machines of both doesn't make them one cluster */
+	assert_uses("  a: {system: kafka, replicas: [n1, n2]}\n"
+	            "  b: {system: kafka, replicas: [n3, n4]}\n"
+	            "  c: {system: kafka, replicas: [n2, n5]}\n"
+	            "  agent: {system: load-balancer, replicas: [n1, n3]}\n", "a", "uulluu");
 }
 
 /* ---- random services ---- */
