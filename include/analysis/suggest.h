@@ -3,7 +3,8 @@
  *
  * Requirements are `spread` and `survive`. If a service misses one because of a dependency, the
  * dependency gets the requirement, too. If the start state has failures, replicas leave the failed
- * domains, and none moves there. Then the moves meet as many requirements as possible.
+ * domains, and none moves there or across a partition. Then the moves meet as many requirements as
+ * possible.
  */
 #ifndef ANALYSIS_SUGGEST_H
 #define ANALYSIS_SUGGEST_H
@@ -18,7 +19,7 @@ struct suggest_question {
 	uint32_t service; /* NO_SERVICE: all */
 	uint8_t level; /* only move to domains of this level; 0: to the current level of each replica */
 	bool brief;       /* only the moves: no reasons, alternatives or latencies */
-	/* if not NULL, called with the moves of each shard as soon as they are known */
+	/* if not NULL, called with the moves of each shard as soon as they are final */
 	void (*found)(void *context, const struct shard_moves *g);
 	void *context;
 };
@@ -89,12 +90,13 @@ struct alternative {
 struct infeasibility {
 	uint32_t shard;    /* first of these shards */
 	bool proven;       /* false: no moves were found, but there may be some */
+	bool crowded_out;  /* there are some, but only to machines that other services move to */
 	bool nowhere;      /* no domain is left that replicas can move to */
 	struct goal_list goals;
 	struct shortage shortage;
 	struct alternative alternatives[MAX_ALTERNATIVES];
 	uint32_t nalternatives;
-	bool can_wait;     /* moves help once drained domains are back; it has no alternatives */
+	bool can_wait;     /* moves help once drained and unreachable domains are back; no alternatives */
 	/*
 	 * After failures: the service with only the requirements that can be met, and the requirements
 	 * that can't be met in full. NULL: nothing has failed, or no requirement can be met.

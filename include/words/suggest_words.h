@@ -31,8 +31,9 @@ void sb_add_alternative(struct strbuf *sb, const struct model *m, const struct i
 void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_moves *g);
 
 /*
- * Adds " when n1 is back" if replicas stay on domains that are shut down in this state. The
- * requirements are only met then. `moves` has the replicas that move, or is NULL for none.
+ * Adds " when n1 is back" if replicas stay on domains that are shut down in this state, or
+ * " when the partition ends". The requirements are only met then. `moves` has the replicas that
+ * move, or is NULL for none.
  */
 void sb_add_wait_for_drained(struct strbuf *sb, const struct state *s,
                              const struct suggestions *moves);

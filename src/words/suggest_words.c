@@ -159,7 +159,8 @@ void sb_add_dead_end(struct strbuf *sb, const struct model *m, const struct infe
 {
 	const struct goal_list *g = &d->goals;
 
-	if (!d->proven) {
+	sb_add(sb, d->crowded_out ? "other services move to the machines that it needs; then " : "");
+	if (!d->proven && !d->crowded_out) {
 		sb_add(sb, "no solution was found before the search limit was reached");
 	} else if (d->nowhere) {
 		sb_add(sb, "there are too few domains to move its replicas to");
@@ -345,20 +346,43 @@ static bool waits_for_drained(const struct state *s, const struct suggestions *m
 	return false;
 }
 
+/* Returns whether replicas of a shard can't reach each other after the moves. */
+static bool waits_for_partition(const struct state *s, const struct suggestions *moves)
+{
+	const struct model *m = engine_model(state_engine(s));
+	domain_id at[MAX_REPLICAS];
+	size_t next = 0;
+
+	for (uint32_t g = 0; state_partitioned(s) && g < m->nshards; g++) {
+		memcpy(at, shard_places(m, g), shard_size(m, g) * sizeof(*at));
+		for (; moves && next < moves->shards.len && moves->shards.at[next].shard == g; next++)
+			ARRAY_EACH(move, moves->shards.at[next].moves, moves->shards.at[next].nmoves)
+				at[move->replica] = move->to;
+		for (uint32_t i = 0; i < shard_size(m, g); i++)
+			for (uint32_t k = 0; k < i; k++)
+				if (!state_connected(s, at[i], at[k]))
+					return true;
+	}
+	return false;
+}
+
 void sb_add_wait_for_drained(struct strbuf *sb, const struct state *s,
                              const struct suggestions *moves)
 {
 	uint32_t drained = state_count_marks(s, MARK_DRAINED);
 	place_id p = ROOT + 1;
+	bool is_cut = waits_for_partition(s, moves);
 
+	sb_add(sb, is_cut ? " when the partition ends" : "");
 	if (!drained || !waits_for_drained(s, moves))
 		return;
+	sb_add(sb, is_cut ? " and" : " when");
 	while (state_mark(s, p) != MARK_DRAINED)
 		p++;
 	if (drained == 1)
-		sb_add_phrase(sb, engine_model(state_engine(s)), " when {place %u} is back", p);
+		sb_add_phrase(sb, engine_model(state_engine(s)), " {place %u} is back", p);
 	else
-		sb_add(sb, " when everything that is shut down is back");
+		sb_add(sb, " everything that is shut down is back");
 }
 
 /* ---- write latency ---- */

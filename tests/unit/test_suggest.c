@@ -210,6 +210,31 @@ static bool is_dead(const struct brute *b, domain_id d)
 	return b->start && state_gone(b->start, d) & GONE_LOST;
 }
 
+/* Returns whether the domain is up, and can be reached from the largest side of the shard. */
+static bool is_available(const struct brute *b, domain_id d)
+{
+	const domain_id *places = shard_places(b->m, b->shard);
+	domain_id source = ROOT;
+	uint32_t most = 0;
+
+	if (!b->start)
+		return true;
+	for (uint32_t i = 0; i < b->n; i++) {
+		uint32_t reached = 0;
+
+		if (is_dead(b, places[i]) || !role_info[shard_roles(b->m, b->shard)[i]].holds_live_copy)
+			continue;
+		for (uint32_t k = 0; k < b->n; k++)
+			reached += !is_dead(b, places[k]) && state_connected(b->start, places[i], places[k]);
+		if (reached > most || (reached == most && !state_connected(b->start, source, ROOT) &&
+		                       state_connected(b->start, places[i], ROOT))) {
+			most = reached;
+			source = places[i];
+		}
+	}
+	return !state_gone(b->start, d) && state_connected(b->start, source, d);
+}
+
 /*
  * Returns whether the replica moved to a domain without children that another replica of the shard
  * uses.
@@ -305,8 +330,7 @@ static bool some_hold(struct brute *b, uint32_t from, uint32_t moves)
 		domain_id was = b->places[i];
 
 		for (domain_id d = 1; d < b->m->ndomains; d++) {
-			if (d == was || b->m->domains[d].level != b->m->domains[was].level ||
-			    (b->start && state_gone(b->start, d)))
+			if (d == was || b->m->domains[d].level != b->m->domains[was].level || !is_available(b, d))
 				continue;
 			b->places[i] = d;
 			if (some_hold(b, i + 1, moves - 1))
@@ -403,7 +427,7 @@ static void try_moves(const struct analysed *f, const struct suggestions *s, uin
 			const struct replica_move *move = &s->shards.at[i].moves[k];
 
 			if (move->shard != g || b.places[move->replica] != move->from || move->from == move->to ||
-			    (f->start && state_gone(f->start, move->to)))
+			    !is_available(&b, move->to))
 				analysed_fail(f, seed, "a move from elsewhere, or to nowhere");
 			b.places[move->replica] = move->to;
 		}

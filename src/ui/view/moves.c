@@ -106,8 +106,9 @@ static void write_unsolved(FILE *out, const struct model *m, const struct unsolv
 	struct strbuf texts[TEXTS] = {{0}}, *sentence = &texts[SENTENCE];
 
 	sb_add_name(&texts[COL_SHARD], m, m->shards[u->shard].name);
-	sb_add(&texts[COL_FROM], "no moves are enough");
-	sb_add(sentence, "No set of moves fixes everything: ");
+	sb_add(&texts[COL_FROM], u->why->proven ? "no moves are enough" : "no moves were found");
+	sb_add(sentence, u->why->proven ? "No set of moves fixes everything: "
+	                                : "No complete solution was found: ");
 	sb_add_dead_end(sentence, m, u->why);
 	for (uint32_t i = 0; i < u->why->nalternatives; i++) {
 		sb_add(sentence, i ? "; or " : ". What would help: ");
