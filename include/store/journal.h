@@ -88,6 +88,8 @@ struct saved_file {
 	const struct saved_inclusion *inclusions; /* in the order of loading */
 	size_t ninclusions;
 	const double *usual_load; /* see struct source */
+	/* replica moves that were tried before the first step, as `add` and `remove`; or NULL */
+	const char *tried;
 };
 
 /*
@@ -96,7 +98,7 @@ struct saved_file {
  * the reason. The data is kept in memory, and the next call tries again.
  */
 struct recording;
-/* The journal, and the texts, inclusions and load of the file, must outlive the recording. */
+/* The journal, and all of the file except its name and path, must outlive the recording. */
 struct recording *recording_new(struct journal *j, const struct saved_file *file, int64_t began);
 /* Adds a step, in the syntax of typed actions. Steps that are undone now can't be redone later. */
 bool recording_step(struct recording *r, const char *actions, int64_t at,
@@ -147,6 +149,7 @@ struct saved_session {
 	struct saved_inclusion *inclusions;
 	size_t ninclusions;
 	const double *usual_load; /* see struct source */
+	const char *tried;        /* see struct saved_file */
 	struct saved_step *steps;
 	size_t nsteps;
 };

@@ -79,8 +79,9 @@ static void explorations_text(FILE *out, const session_list *all)
 
 static void add_actions(struct strbuf *sb, const struct saved_session *e)
 {
-	size_t n = 0;
+	size_t n = e->tried != NULL;
 
+	sb_add(sb, e->tried ? e->tried : "");
 	for (size_t i = 0; i < e->nsteps; i++)
 		if (!e->steps[i].undone)
 			sb_addf(sb, "%s%s", n++ ? " then " : "", e->steps[i].actions);
@@ -209,6 +210,11 @@ void sb_add_scenario(struct strbuf *sb, const struct saved_session *e)
 	sb_add(sb, "scenarios:\n  ");
 	sb_add_yaml(sb, sb_text(&name));
 	sb_add(sb, ":\n");
+	if (e->tried) {
+		sb_add(sb, "    - ");
+		sb_add_yaml(sb, e->tried);
+		sb_addc(sb, '\n');
+	}
 	for (size_t i = 0; i < e->nsteps; i++) {
 		if (e->steps[i].undone)
 			continue;

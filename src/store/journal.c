@@ -92,14 +92,17 @@ static const char inclusions[] =
  */
 static const char member_actions[] = "";
 
-/* --load of the sessions that have one, as a share */
-static const char loads[] =
+/* --load of the sessions that have one, as a share, and replica moves that were tried in them */
+static const char loads_and_moves[] =
 	"CREATE TABLE loads("
 	"  exploration INTEGER PRIMARY KEY REFERENCES explorations(id) ON DELETE CASCADE,"
-	"  share REAL NOT NULL);";
+	"  share REAL NOT NULL);"
+	"CREATE TABLE moves("
+	"  exploration INTEGER PRIMARY KEY REFERENCES explorations(id) ON DELETE CASCADE,"
+	"  actions TEXT NOT NULL);";
 
 const char *const journal_schema[] = {
-	explorations, checks, tokens, inclusions, member_actions, loads,
+	explorations, checks, tokens, inclusions, member_actions, loads_and_moves,
 };
 const int journal_version = COUNT_OF(journal_schema);
 

@@ -141,6 +141,16 @@ static bool read_load(struct journal *j, struct arena *a, struct saved_session *
 	return journal_rows_end(j, st, a);
 }
 
+static bool read_moves(struct journal *j, struct arena *a, struct saved_session *ret)
+{
+	DB_STATEMENT st = db_query(j->db, "SELECT actions FROM moves WHERE exploration = ?1", "%jd",
+	                           ret->about.id);
+
+	if (db_row(st))
+		ret->tried = db_copy(st, 0, a);
+	return journal_rows_end(j, st, a);
+}
+
 /* Must run in a transaction, so that no steps are added between the queries. */
 static enum journal_found read_session(struct journal *j, int64_t id, struct arena *a,
                                        struct saved_session *ret)
@@ -154,7 +164,8 @@ static enum journal_found read_session(struct journal *j, int64_t id, struct are
 		return journal_rows_end(j, st, a) ? JOURNAL_NO_SUCH : JOURNAL_UNREAD;
 	ret->about = read_about(st, a);
 	ret->text = read_content(st, ABOUT_COLUMNS, a, &ret->len);
-	bool ok = read_inclusions(j, a, ret) && read_load(j, a, ret) && read_steps(j, a, ret);
+	bool ok = read_inclusions(j, a, ret) && read_load(j, a, ret) && read_moves(j, a, ret) &&
+	          read_steps(j, a, ret);
 	return ok ? JOURNAL_FOUND : JOURNAL_UNREAD;
 }
 

@@ -135,6 +135,15 @@ static bool insert_load(struct recording *r, int64_t id)
 	       db_write(st, "%jd", id);
 }
 
+static bool insert_moves(struct recording *r, int64_t id)
+{
+	if (!r->file.tried)
+		return true;
+	DB_STATEMENT st = db_prepare(r->j->db, "INSERT INTO moves(exploration, actions) VALUES(?1, ?2)");
+
+	return db_write(st, "%jd%s", id, r->file.tried);
+}
+
 static int64_t insert_exploration(struct recording *r)
 {
 	DB_STATEMENT st = db_prepare(
@@ -146,7 +155,7 @@ static int64_t insert_exploration(struct recording *r)
 	    !db_write(st, "%s%s%jd%jd%jd", r->file_name, r->path, content, r->began, r->token))
 		return 0;
 	int64_t id = sqlite3_last_insert_rowid(r->j->db);
-	return insert_inclusions(r, id) && insert_load(r, id) ? id : 0;
+	return insert_inclusions(r, id) && insert_load(r, id) && insert_moves(r, id) ? id : 0;
 }
 
 /*

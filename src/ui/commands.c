@@ -129,12 +129,12 @@ static void add_command(struct strbuf *sb, const struct ui *ui, const char *name
 }
 
 /*
- * For exports, `whatif` starts with everything that was down in them, unless the actions begin with
- * 'heal'. `steps` is a text of actions.
+ * `suggest` starts with everything that was down, and so does `whatif` for exports, unless the
+ * actions begin with 'heal'. `steps` is a text of actions.
  */
 static bool must_start_with_heal(const struct ui *ui, const char *steps)
 {
-	const struct scenario *found = ui->exports ? scenario_named(ui->m, AS_FOUND) : NULL;
+	const struct scenario *found = scenario_named(ui->m, AS_FOUND);
 	CLEANUP(sb_release) struct strbuf down = {0};
 
 	if (!found || !found->nsteps)
@@ -147,8 +147,9 @@ static bool must_start_with_heal(const struct ui *ui, const char *steps)
 /* Puts before the steps what leads from the files to the placement on the screen. */
 static void prepend_start(struct strbuf *steps, const struct ui *ui)
 {
-	const char *const parts[] = {must_start_with_heal(ui, sb_text(steps)) ? "heal" : NULL,
-	                             ui->tried, steps->len ? sb_text(steps) : NULL};
+	bool heals = ui->exports && must_start_with_heal(ui, sb_text(steps));
+	const char *const parts[] = {heals ? "heal" : NULL, ui->tried,
+	                             steps->len ? sb_text(steps) : NULL};
 	struct strbuf all = {0};
 
 	for (size_t i = 0; i < COUNT_OF(parts); i++)
@@ -176,7 +177,7 @@ static bool has_brokers_with_ids(const struct model *m)
 
 void sb_add_way_to_fix(struct strbuf *sb, const struct ui *ui)
 {
-	CLEANUP(sb_release) struct strbuf actions = {0};
+	CLEANUP(sb_release) struct strbuf steps = {0}, actions = {0};
 	bool kafka = has_brokers_with_ids(ui->m);
 
 	if (ui->page || (*ui->name == '<' && !ui->exports))
@@ -188,9 +189,14 @@ void sb_add_way_to_fix(struct strbuf *sb, const struct ui *ui)
 			sb_add_command(sb, " --nodes", ui->nodes, "");
 		return;
 	}
-	sb_add(sb, kafka ? "To move it in Kafka:  " : "To change the file:  ");
+	sb_add(sb, kafka ? "To move it in Kafka" : "To change the file");
+	/* the command plans all shards at once, from the file */
+	sb_add(sb, ui->tried || ui->plans_one_shard ? " (the moves can differ):  " : ":  ");
 	add_command(sb, ui, "suggest");
-	add_steps(&actions, ui);
+	add_steps(&steps, ui);
+	if (must_start_with_heal(ui, sb_text(&steps)))
+		sb_add(&actions, steps.len ? "heal then " : "heal");
+	sb_add(&actions, sb_text(&steps));
 	if (actions.len)
 		sb_add_command(sb, " --after", sb_text(&actions), "");
 	sb_add_load_option(sb, ui->m);

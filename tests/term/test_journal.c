@@ -144,6 +144,58 @@ static void a_killed_exploration__is_listed_and_told(void **state)
 	PRINTS(f, "no saved sessions", "log");
 }
 
+static void try_moves(struct harness *h, const char *result)
+{
+	harness_send(h, "S");
+	assert_true(harness_wait(h, "try it", PATIENCE)); /* all moves are known */
+	harness_send(h, "\r");
+	assert_true(harness_wait(h, result, PATIENCE));
+}
+
+#define MOVED "add kv/g c-1 and remove kv/g a-2"
+
+static void a_session_with_moves__has_the_file_and_the_moves(void **state)
+{
+	struct fixture *f = *state;
+	char path[128];
+	size_t len;
+
+	write_file(f->file, "faultline: 1\nlevels: [az, node]\n"
+	                    "topology: {a: [a-1, a-2], b: [b-1, b-2], c: [c-1]}\n"
+	                    "services: {kv: {survive: [az], groups: {g: [a-1, a-2, b-1]}}}\n");
+	struct harness *h = START(f, f->file);
+	assert_true(harness_wait(h, "? help", PATIENCE));
+	try_moves(h, "g moved from a-2 to c-1");
+	harness_send(h, ":kill b-1\r");
+	assert_true(harness_wait(h, "b-1 failed", PATIENCE));
+	harness_send(h, "q");
+	assert_int_equal(harness_stop(h), 0);
+	/* the moves were found before the failure */
+	assert_non_null(strstr(harness_bytes(h, &len), "kept.yaml --format yaml > fixed.yaml"));
+	harness_free(h);
+	PRINTS(f, "kept.yaml is unchanged", "log", "1");
+	PRINTS(f, "kept.yaml " MOVED " then kill b-1\r\n", "log", "1");
+	snprintf(path, sizeof(path), "%s/drill.yaml", f->folder);
+	PRINTS(f, "press 'o' in: faultline", "log", "1", "--export", path);
+	PRINTS(f, "Step 1: " MOVED, "whatif", path, "--scenario", "exploration-1");
+
+	/* more moves in the replay begin a session with both */
+	h = START(f, "replay", "1");
+	assert_true(harness_wait(h, "b-1 failed", PATIENCE));
+	try_moves(h, "running");
+	harness_send(h, "4:kill a\r");
+	assert_true(harness_wait(h, "a and b-1 failed", PATIENCE));
+	quit(h);
+	PRINTS(f, MOVED " then add kv/g b-2 and remove kv/g b-1 then kill b-1 then kill a\r\n",
+	       "log", "2");
+	h = START(f, "replay", "2");
+	assert_true(harness_wait(h, "b-1 failed", PATIENCE));
+	harness_send(h, "S");
+	assert_true(harness_wait(h, "Nothing has to move", PATIENCE));
+	harness_send(h, "q"); /* closes the open view */
+	quit(h);
+}
+
 static void a_session_of_an_export__is_not_compared_with_it(void **state)
 {
 	struct fixture *f = *state;
@@ -513,6 +565,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_killed_exploration__is_listed_and_told),
+		TEST(a_session_with_moves__has_the_file_and_the_moves),
 		TEST(a_session_of_an_export__is_not_compared_with_it),
 		TEST(a_session_of_exports__has_their_placement),
 		TEST(a_session__keeps_the_load),

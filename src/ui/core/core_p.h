@@ -32,6 +32,7 @@ struct ui {
 	int64_t session;     /* see ui_options */
 	bool live;           /* see ui_options */
 	char *tried, *moves; /* the same */
+	bool plans_one_shard; /* the view of moves was last opened for one of several shards */
 	bool typed;          /* the user types commands, so messages show their names instead of keys */
 	bool ascii;
 	bool page, touch; /* see ui_options */

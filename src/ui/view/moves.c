@@ -304,6 +304,7 @@ static bool open_moves(struct ui *ui)
 	struct proposal *p = PROPOSAL(ui);
 
 	p->shard = ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : NO_SHARD;
+	ui->plans_one_shard = p->shard != NO_SHARD && ui->m->nshards > 1;
 	p->list = (struct list){0};
 	return true;
 }
