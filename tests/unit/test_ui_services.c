@@ -102,6 +102,7 @@ static void terms__have_to_hold_all(void **state)
 	assert_filter(&f, "live=2", two_live);
 	assert_filter(&f, "because:e live=2 in:az-1", two_live_in_1);
 	assert_filter(&f, "because:'e' live=2 in:az-1", two_live_in_1);
+	assert_filter(&f, "because:e not live<2 not live>2 in:az-1", two_live_in_1);
 	assert_filter(&f, "not ok", is_troubled);
 	assert_filter(&f, "leader:az-3", is_led_from_az_3);
 	assert_shows(press(&f, "fin:nowhere<Enter>"), "there is no in:nowhere");

@@ -205,9 +205,11 @@ static char *next_word(const char **at)
 	return end == from ? NULL : word.text ? word.text : xstrdup("");
 }
 
-/* Returns whether the text begins with a term that no sentence has, such as "in:" or "live<". */
+/* Returns whether the text begins with a term that no sentence has, such as "not in:". */
 static bool begins_keyed(const char *text)
 {
+	if (!strncasecmp(text, "not ", 4))
+		text += 3 + strspn(text + 3, " ");
 	bool is = !strncasecmp(text, "live", 4) && text[4] && strchr("<=>", text[4]);
 
 	for (size_t i = 0; i < COUNT_OF(key_terms); i++)
