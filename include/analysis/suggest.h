@@ -96,7 +96,7 @@ struct infeasibility {
 	struct shortage shortage;
 	struct alternative alternatives[MAX_ALTERNATIVES];
 	uint32_t nalternatives;
-	bool can_wait;     /* moves help once drained and unreachable domains are back; no alternatives */
+	bool can_wait;     /* moves help once drained and cut off domains are back; no alternatives */
 	/*
 	 * After failures: the service with only the requirements that can be met, and the requirements
 	 * that can't be met in full. NULL: nothing has failed, or no requirement can be met.
@@ -165,8 +165,8 @@ void suggest_for_shard(const struct state *start, uint32_t shard, struct suggest
  * Finds cheaper leaders for all services, or for one. If another leader reduces the cost of a
  * shard's writes by more than 10%, the two replicas swap places. The requirements stay met as
  * before. If the file has loads, also finds another order of followers for the shards that keep
- * their leader: see order_followers(). Leaves out shards with erasure coding, in which each position
- * of the list has another fragment.
+ * their leader: see order_followers(). Leaves out shards with erasure coding, in which each
+ * position of the list has another fragment.
  */
 void suggest_leaders(struct analysis *a, uint32_t service, struct suggestions *ret);
 void suggestions_release(struct suggestions *s);
