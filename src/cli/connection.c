@@ -163,8 +163,9 @@ static const char *hide(struct arena *a, const char *word, size_t from, char mar
 
 	if (mark == ':' && !colon)
 		return word;
-	if (colon && is_listed("http https redis rediss valkey valkeys",
-	                       arena_strndup(a, word + from, (size_t)(colon - word) - from)))
+	if (colon && !strncmp(colon, "://", 3) &&
+	    is_listed("http https redis rediss valkey valkeys",
+	              arena_strndup(a, word + from, (size_t)(colon - word) - from)))
 		return address_without_password(a, word); /* for some tools, -u is a URL */
 	return arena_printf(a, "%.*s" INSTEAD, (int)(colon ? colon + 1 - word : (ptrdiff_t)from), word);
 }
