@@ -102,6 +102,8 @@ static void a_cluster_out_of_reach__is_asked_again(void **state)
 	for (int of_command = 0; of_command < 2; of_command++) {
 		assert_int_equal(ASK(of_command, GONE, YES), of_command ? 0 : 3);
 		assert_int_equal(attempts, of_command ? 2 : 1);
+		assert_int_equal(ASK(of_command, GONE, GONE, GONE, YES), 3);
+		assert_int_equal(attempts, of_command ? 3 : 1);
 		assert_int_equal(ASK(of_command, NO, GONE, GONE, YES), 0);
 		assert_int_equal(attempts, 4);
 	}

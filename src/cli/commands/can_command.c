@@ -187,14 +187,16 @@ static bool uses_command_output(const struct invocation *in)
 static int run(const struct invocation *in)
 {
 	double end = watch_now() + duration_seconds(in->set.wait.value);
-	/* a cluster can be out of reach for a while, but a missing file has a wrong name */
-	bool can_return = uses_command_output(in);
+	/* a cluster can be out of reach for a while, but a command that never works has a mistake */
+	unsigned first_attempts = uses_command_output(in) ? 3 : 1;
+	bool has_answered = false;
 
-	for (;;) {
+	for (unsigned attempt = 1;; attempt++) {
 		int status = uses_command_output(in) ? answer_for_output(in) : command_input_run(in);
 		double left = end - watch_now();
 
-		can_return |= status == EXIT_FINDINGS;
+		has_answered |= status == EXIT_FINDINGS;
+		bool can_return = has_answered || attempt < first_attempts;
 		if ((status != EXIT_FINDINGS && (status != EXIT_IO || !can_return)) || left < 1)
 			return status == BROKEN_FILE ? EXIT_FINDINGS : status;
 		fflush(stdout);
