@@ -50,10 +50,14 @@ struct reassignment {
  */
 static bool is_kafka(const struct service *sv)
 {
-	ARRAY_EACH(p, sv->assumes, sv->nassumes)
+	bool has_settings = false; /* of another product */
+
+	ARRAY_EACH(p, sv->assumes, sv->nassumes) {
 		if (p->setting && p->setting->nnames && !strcmp(p->setting->names[0], "acks"))
 			return strcmp(sv->sem.system, "mirrormaker") != 0;
-	if (sv->sem.quorums.ack_rule == ACK_INSYNC && !sv->nassumes)
+		has_settings |= p->setting && p->setting->nnames;
+	}
+	if (sv->sem.quorums.ack_rule == ACK_INSYNC && !has_settings)
 		return !builtin_system(sv->sem.system) || !strcmp(sv->sem.system, "raft");
 	return strstr(sv->sem.system, "kafka");
 }
