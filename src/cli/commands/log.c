@@ -96,7 +96,11 @@ static void add_saved_placement(struct strbuf *sb, const struct saved_session *e
                                 const struct strbuf *scenario)
 {
 	const char *key = strstr(e->text, "\nscenarios:"), *rest = key ? strchr(key + 1, '\n') : NULL;
+	const char *value = key ? key + strlen("\nscenarios:") : "";
 
+	/* scenarios in the line of the key, or with another indentation, can't be continued */
+	if (key && (!rest || !strchr("#\r\n", value[strspn(value, " ")]) || strspn(rest + 1, " ") > 2))
+		return;
 	sb_addn(sb, e->text, rest ? (size_t)(key - e->text) : e->len);
 	sb_addf(sb, "\n%s%s", sb_text(scenario), rest ? rest + 1 : "");
 }
@@ -131,7 +135,8 @@ static int export_to_file(const char *path, const struct saved_session *e,
 		}
 		unlink(path);
 	} else {
-		sb_add(&why, "the placement file doesn't exist");
+		sb_add(&why, e->text && !e->ninclusions ? "the saved placement has scenarios already" :
+		                                          "the placement file doesn't exist");
 	}
 	int status = write_new(path, scenario);
 	if (status == EXIT_OK)
