@@ -90,7 +90,7 @@ static void report_overload(const struct check *c, const struct load_goal *goal,
 	if (start &&
 	    (state_count_marks(start, MARK_KILLED) || state_count_marks(start, MARK_DRAINED))) {
 		sb_add(&w.hint, "bring back what is down, or add machines");
-	} else if (c->sv->sem.leads_in_order && !c->sv->sem.copies.n) {
+	} else if (c->sv->sem.leads_in_order && !c->sv->sem.copies.n && c->sv->sem.min_fragments < 2) {
 		/* with fewer copies than machines, the system chooses the followers */
 		sb_add(&w.hint, "'faultline suggest FILE --leaders");
 		sb_add_load_option(&w.hint, c->m);
@@ -392,7 +392,7 @@ static void describe_leader(const struct check *c, uint32_t shard, struct findin
 
 void evaluate_leaders(const struct check *c)
 {
-	if (c->prices && c->sv->traffic > 0)
+	if (c->prices && c->sv->traffic > 0 && c->sv->sem.min_fragments < 2)
 		report_finding(c, &(struct finding){"FL415", c->sv->pos, NULL, has_expensive_leader,
 		                                    .describe = describe_leader});
 }
