@@ -119,10 +119,11 @@ bool manifests_to_placement(const struct cluster *cluster, const char *nodes,
 		else
 			source_release(&sources[i]);
 	}
-	size_t errors = diags->all.len;
-	if (!errors) {
+	if (!diags->errors) {
+		size_t warnings = diags->all.len;
+
 		manifests_check(m);
-		keep_findings(errors, ret_imported);
+		keep_findings(warnings, ret_imported);
 		if (write_placement(m, nodes, ret))
 			keep_positions(m, ret_imported);
 		else
