@@ -112,7 +112,7 @@ static bool has_own_setting(struct renaming *r, const struct prerequisite *p)
 	if (!a || !sem || a->pos.line || !builtin_system(sem->system))
 		return a;
 	const char *const texts[] = {*a->expect, a->run, a->effect, sem->handover_command,
-	                             sem->start_command, p->otherwise->repair.full};
+	                             sem->start_command, sem->move_command, p->otherwise->repair.full};
 	for (size_t i = 0; i < COUNT_OF(texts); i++)
 		if (texts[i] && !is_builtin_text(r, texts[i]))
 			return true;

@@ -181,6 +181,7 @@ static const char texts[] =
 	"services:\n"
 	"  qone: {system: kafka, replicas: [qnode1, qnode2, qnode3]} # faultline:ignore FL101 Qcode -- Qreason\n"
 	"  qthree: {system: ceph, repair: {full: Qstops the shop}, replicas: [qnode1, qnode2, qnode3]}\n"
+	"  qfour: {system: etcd, move_command: qmove, replicas: [qnode1, qnode2, qnode3]}\n"
 	"  qtwo: {system: qown, Qalias: qother, groups: {qshard: [qnode1], qshare: [qnode2, qnode3]}}\n"
 	"scenarios: {Qscenario: [{do: kill qnode1, say: Qcomment}]}\n"
 	"lesson: [{say: Qlesson}, {ask: kill qnode1, say: Qquestion}]\n"
