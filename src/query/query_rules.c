@@ -224,7 +224,8 @@ static int run_custom_rules(void *context, FILE *out)
 	struct engine *e = analysis_engine(run->analysis);
 	const struct model *m = engine_model(e);
 	struct state *s = state_new(e);
-	struct rule_run a = {.out = out, .q = query_new(s, run->analysis), .limits = run->limits};
+	struct analysis *healthy = analysis_start(run->analysis) ? analysis_new(e) : run->analysis;
+	struct rule_run a = {.out = out, .q = query_new(s, healthy), .limits = run->limits};
 
 	for (; a.number < m->nrules; a.number++) {
 		a.rule = &m->rules[a.number];
@@ -234,6 +235,8 @@ static int run_custom_rules(void *context, FILE *out)
 			break;
 	}
 	query_free(a.q);
+	if (healthy != run->analysis)
+		analysis_free(healthy);
 	state_free(s);
 	return 0;
 }
