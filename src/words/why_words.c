@@ -640,9 +640,7 @@ static void add_replicas_up(struct strbuf *sb, const struct shard_why *w)
 	else
 		sb_addf(sb, "%u of %u %s %s up", live, size, what, is_or_are(live));
 	if (cut_off)
-		sb_addf(sb, ", %u%s %s unreachable", cut_off,
-		        !has_chosen_machines(w->model, w->shard) ? "" :
-		        cut_off == 1 ? " copy" : " copies", is_or_are(cut_off));
+		sb_addf(sb, ", %u %s unreachable", cut_off, is_or_are(cut_off));
 	if (w->outcome.status == STATUS_AT_RISK)
 		sb_add(sb, "; losing one more can cause an outage");
 }
@@ -820,7 +818,9 @@ static void add_outage(struct strbuf *sb, const struct shard_why *w)
 		add_causes(sb, w, o->writes != ANSWER_YES, o->reads != ANSWER_YES);
 	}
 	add_stale_reads(sb, w);
-	if (cut_off)
+	if (cut_off && has_chosen_machines(w->model, w->shard))
+		sb_add_phrase(sb, NULL, "; {count %u|machine is|machines are} unreachable", cut_off);
+	else if (cut_off)
 		sb_add_phrase(sb, NULL, "; {count %u|replica is|replicas are} unreachable", cut_off);
 	if (is_yes_or_partial(o->writes) != is_yes_or_partial(o->reads))
 		sb_add(sb, is_yes_or_partial(o->reads) ? "; reads continue" : "; writes continue");

@@ -356,7 +356,7 @@ static void cut__is_told_of(void **state)
 
 	assert_shows(press(&f, ":isolate eu-1<Enter>j"), "\n eu-1 is cut off, and the services run only inside it.\n");
 	assert_non_null(strstr(row(&f, "+ eu-1 "), "CUT OFF"));
-	assert_shows(press(&f, "2/g1<Enter>"), "LINK CUT");
+	assert_shows(press(&f, "2/g1<Enter>"), "a  CUT OFF ");
 	release(&f);
 }
 

@@ -292,10 +292,16 @@ static void write_shard_state(struct ui *ui, uint32_t shard, const struct shard_
 	lines_wrap_last(ls, width);
 }
 
-static struct status_look status_of_replica(const struct replica_why *r)
+static struct status_look status_of_replica(const struct ui *ui, const struct replica_why *r)
 {
+	size_t n;
+	const struct cut *cuts = state_cuts(ui->state, &n);
+	bool isolated = false;
+
+	for (size_t i = 0; i < n; i++)
+		isolated |= cuts[i].other == NO_PLACE && place_covers(ui->m, cuts[i].place, r->place);
 	return r->live ? (struct status_look){INK_PLAIN, "up"} :
-	       r->cut_off ? (struct status_look){INK_CUT, "LINK CUT"} :
+	       r->cut_off ? (struct status_look){INK_CUT, isolated ? "CUT OFF" : "LINK CUT"} :
 	       r->empty ? (struct status_look){INK_FAINT, "new"} : /* not up to date yet */
 	       r->paused ? (struct status_look){INK_FAINT, "paused"} :
 	       r->starting ? (struct status_look){INK_FAINT, "waits"} :
@@ -381,7 +387,7 @@ static void write_replica(struct ui *ui, uint32_t shard, const struct shard_why 
 {
 	const struct replica_why *r = &why->replicas[i];
 	struct lines *ls = &WHY(ui)->lines;
-	struct status_look state = status_of_replica(r);
+	struct status_look state = status_of_replica(ui, r);
 	const char *role = role_name_of(ui, r, shard, i);
 	CLEANUP(free_pointer) char *name = ui_short_name(ui, r->place);
 	CLEANUP(sb_release) struct strbuf text = {0}, place = {0};
@@ -411,7 +417,8 @@ static void write_replicas(struct ui *ui, uint32_t shard, const struct shard_why
 
 	for (uint32_t i = 0; i < why->nreplicas; i++) {
 		CLEANUP(free_pointer) char *name = ui_short_name(ui, why->replicas[i].place);
-		int cells = text_cells(name), state = text_cells(status_of_replica(&why->replicas[i]).word);
+		int cells = text_cells(name);
+		int state = text_cells(status_of_replica(ui, &why->replicas[i]).word);
 
 		names = cells > names && cells <= LONG_NAME ? cells : names;
 		states = larger(states, state);
