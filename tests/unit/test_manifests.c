@@ -1188,8 +1188,8 @@ static void selectors__match_pods_without_a_workload(void **state)
 	static const char *const others[] = {
 		"{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: a}, spec: {template: {metadata: {labels: {app: a}}}}}",
 		"{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {template: {metadata: {labels: {app: a}}}}}",
-		"{apiVersion: batch/v1, kind: CronJob, metadata: {name: a}, spec: {jobTemplate: {spec: {template: {metadata: "
-		"{labels: {app: a}}}}}}}",
+		("{apiVersion: batch/v1, kind: CronJob, metadata: {name: a}, spec: {jobTemplate: {spec: {template: {metadata: "
+		 "{labels: {app: a}}}}}}}"),
 		"{apiVersion: v1, kind: Pod, metadata: {name: a, labels: {app: a}}}",
 	};
 	static const char selectors[] = STATEFUL_SET("", "3", "containers: [{image: etcd}], " SPREAD ", " APART_FROM("a"))

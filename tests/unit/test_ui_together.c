@@ -58,7 +58,21 @@ static void levels__are_gone_through_in_both_directions(void **state)
 static void assert_told_is_so(struct fixture *f)
 {
 	struct summary *told = xcalloc(f->m->nservices, sizeof(*told)), is;
+	struct targets targets;
 
+	/* boxes that are dead because of others have no forecast, and their failure changes no status */
+	ui_targets(f->ui, &targets);
+	if (are_down_by_others(f->ui, &targets, MARK_KILLED)) {
+		struct summary before = {0};
+
+		assert_false(f->ui->outlook.known);
+		state_summary(f->s, &before);
+		press(f, "K");
+		state_summary(f->s, &is);
+		assert_memory_equal(before.status, is.status, sizeof(is.status));
+		free(told);
+		return;
+	}
 	assert_true(f->ui->outlook.known);
 	for (uint32_t s = 0; s < f->m->nservices; s++)
 		told[s] = f->ui->outlook.changes[s].after;
