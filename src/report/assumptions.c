@@ -283,6 +283,10 @@ void json_premise(struct json *j, const struct state *s, duration pause)
 	if (p.why->setting) {
 		sb_add_setting_command(&run, p.why->setting);
 		json_add(j, "run: %s, expect: %s", sb_text(&run), p.why->setting->expect[0]);
+		json_add(j, "setting: %s, allowed: [", p.why->setting->names[0]);
+		for (uint32_t i = 0; i < p.why->setting->nexpect; i++)
+			json_text(j, NULL, p.why->setting->expect[i]);
+		json_add(j, "]");
 	}
 	json_add(j, "}]");
 }
