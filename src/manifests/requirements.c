@@ -68,7 +68,8 @@ void find_requirements(struct manifests *m, struct workload *w)
 		w->need = NEEDS_MAJORITY;
 	/* these have three copies by default: each pod has all data */
 	if (w->need == NEEDS_DATA && replicas == 3 &&
-	    is_any_of(w->result.system, "cockroachdb", "tikv", "rabbitmq-quorum"))
+	    is_any_of(w->result.system, "cockroachdb", "tikv", "rabbitmq-quorum", "redpanda",
+	              "yugabytedb"))
 		w->need = NEEDS_MAJORITY;
 	w->result.needs = w->drain_needs = w->need == NEEDS_MAJORITY ? replicas / 2 + 1 : 1;
 	if (!w->system_is_set) {

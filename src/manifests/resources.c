@@ -121,7 +121,10 @@ static const struct { const char *image, *system; enum member_need need; } image
 	{"clickhouse-keeper", "clickhouse-keeper", NEEDS_MAJORITY}, {"pd", "pd", NEEDS_MAJORITY},
 	{"mariadb-galera", "galera", NEEDS_MAJORITY},
 	{"percona-xtradb-cluster", "galera", NEEDS_MAJORITY},
-	{"redis-sentinel", "redis-sentinels", NEEDS_MAJORITY}, {"kafka", "kafka", NEEDS_DATA},
+	{"redis-sentinel", "redis-sentinels", NEEDS_MAJORITY},
+	{"valkey-sentinel", "redis-sentinels", NEEDS_MAJORITY}, {"kafka", "kafka", NEEDS_DATA},
+	{"redpanda", "redpanda", NEEDS_DATA}, {"yugabyte", "yugabytedb", NEEDS_DATA},
+	{"valkey-cluster", "valkey-cluster", NEEDS_DATA},
 	{"cp-kafka", "kafka", NEEDS_DATA}, {"cp-server", "kafka", NEEDS_DATA},
 	{"redis-cluster", "redis-cluster", NEEDS_DATA}, {"cassandra", "cassandra", NEEDS_DATA},
 	{"cass-management-api", "cassandra", NEEDS_DATA}, {"dse-server", "cassandra", NEEDS_DATA},
@@ -195,16 +198,52 @@ static bool has_port_named(const struct yaml_node *container, const char *name)
 	return false;
 }
 
+/* Whether `command` and `args`, with a blank before and after each word, match a pattern. */
+static bool runs(const struct yaml_node *container, const char *pattern)
+{
+	CLEANUP(sb_release) struct strbuf line = {0};
+
+	sb_addc(&line, ' ');
+	YAML_EACH(word, yaml_get(container, "command"))
+		sb_addf(&line, "%s ", yaml_text(word) ? word->text : "");
+	YAML_EACH(word, yaml_get(container, "args"))
+		sb_addf(&line, "%s ", yaml_text(word) ? word->text : "");
+	return !fnmatch(pattern, sb_text(&line), 0);
+}
+
+/* A program with its configuration, not the name of a host, as in "redis-cli -h redis-sentinel". */
+static bool runs_sentinel(const struct yaml_node *container)
+{
+	return runs(container, "* --sentinel[ \n;]*") ||
+	       runs(container, "*redis-sentinel /*") || runs(container, " redis-sentinel *") ||
+	       runs(container, "*valkey-sentinel /*") || runs(container, " valkey-sentinel *");
+}
+
+/* The image of Vault also has programs for its clients. */
+static bool runs_vault_client(const struct yaml_node *container)
+{
+	struct workload alone = {0};
+
+	if (yaml_text(yaml_get(container, "image")))
+		offer_name(&alone, yaml_text(yaml_get(container, "image")));
+	return is_any_of(alone.result.system, "vault") && !runs(container, "* server *") &&
+	       (runs(container, "* agent *") || runs(container, "* proxy *"));
+}
+
 void find_system_by_image(struct workload *w, const struct yaml_node *pod_spec)
 {
 	YAML_EACH(c, yaml_get(pod_spec, "containers")) {
 		const struct yaml_node *command = yaml_get(c, "command"), *env = yaml_get(c, "env");
 
+		if (runs_vault_client(c))
+			continue;
 		if (yaml_text(yaml_get(c, "image")))
 			offer_name(w, yaml_text(yaml_get(c, "image")));
-		/* Sentinel is a program in the image of Redis */
 		if (command && command->kind == YAML_LIST && yaml_text(command->first))
 			offer_name(w, yaml_text(command->first));
+		/* Sentinel is a program in the image of Redis */
+		if (is_any_of(w->result.system, "redis-sentinel") && runs_sentinel(c))
+			offer_system(w, "redis-sentinels", NEEDS_MAJORITY);
 		YAML_EACH(v, env)
 			read_variable(w, v);
 		/* Bitnami's chart sets the roles in a ConfigMap */

@@ -1231,6 +1231,34 @@ static void room__counts_pods_without_a_workload(void **state)
 	}
 }
 
+static void programs__show_the_system(void **state)
+{
+	(void)state;
+#define RUNS(replicas, containers) STATEFUL_SET("", replicas, "containers: [" containers "], " SPREAD)
+	static const char *const majority[] = {
+		RUNS("3", "{image: bitnami/valkey}, {image: bitnami/valkey-sentinel}"),
+		RUNS("3", "{image: redis, command: [redis-server, /etc/sentinel.conf, --sentinel]}"),
+		RUNS("3", "{image: redis, args: [redis-sentinel, sentinel.conf]}"),
+		RUNS("3", "{image: valkey/valkey, command: [sh, -c], args: ['cp a /b; exec valkey-sentinel /b']}"),
+		RUNS("3", "{image: redpandadata/redpanda}"), RUNS("3", "{image: yugabytedb/yugabyte}"),
+		RUNS("3", "{image: hashicorp/vault, command: [sh, -c], args: ['# no proxy here; vault server -config=a']}"),
+	}, *const one[] = {
+		RUNS("3", "{image: redis, command: [sh, -c, 'redis-cli -h redis-sentinel ping; redis-server']}"),
+		RUNS("3", "{image: own, args: [--sentinel, redis-sentinel]}"),
+		RUNS("3", "{image: nginx}, {image: hashicorp/vault, args: [agent, -config=a]}"),
+		RUNS("3", "{image: nginx}, {image: hashicorp/vault, command: [vault, proxy]}"),
+		RUNS("3", "{image: nginx}, {image: openbao, command: [sh, -ec], args: ['cp a b && bao agent -config=b']}"),
+		RUNS("3", "{image: redis, command: {a: b}, args: [[], null]}"),
+	};
+
+	for (size_t i = 0; i < COUNT_OF(majority); i++)
+		assert_finding(majority[i], "3x1", "FL601", "needs 2");
+	for (size_t i = 0; i < COUNT_OF(one); i++)
+		assert_silent(one[i], "3x1");
+	assert_finding(RUNS("6", "{image: bitnami/valkey-cluster}"), "3x3", "FL605", "loss of all pods");
+	assert_finding(RUNS("6", "{image: redpandadata/redpanda}"), "3x3", "FL605", "loss of all pods");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1267,6 +1295,7 @@ int main(void)
 		cmocka_unit_test(rules__count_pods_of_other_workloads),
 		cmocka_unit_test(unknown_resources__are_named),
 		cmocka_unit_test(strictest_container__decides),
+		cmocka_unit_test(programs__show_the_system),
 		cmocka_unit_test(jetstream__needs_a_majority),
 		cmocka_unit_test(failures_of_deployments__are_warnings),
 		cmocka_unit_test(arbiters__vote),
