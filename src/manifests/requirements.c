@@ -57,6 +57,18 @@ static void count_arbiter_votes(struct manifests *m, struct workload *w)
 		w->result.needs = without;
 }
 
+/* Whether the pods of a system have different parts of its data. `system`: or NULL. */
+static bool divides_data(const char *system)
+{
+	return is_any_of(system, "bookkeeper", "cassandra", "ceph", "ceph-ec", "ceph-stretch",
+	                 "clickhouse-replicated", "cockroachdb", "elasticsearch",
+	                 "foundationdb-three-data-hall", "foundationdb-three-datacenter", "garage",
+	                 "glusterfs", "hbase", "hdfs", "hdfs-ec", "kafka", "kafka-acks1",
+	                 "kafka-observers", "longhorn", "minio", "opensearch", "pulsar",
+	                 "rabbitmq-mirrored", "rabbitmq-quorum", "redis-cluster", "redpanda",
+	                 "scylladb", "seaweedfs", "tikv", "valkey-cluster", "yugabytedb");
+}
+
 void find_requirements(struct manifests *m, struct workload *w)
 {
 	apply_settings(m, w);
@@ -67,10 +79,12 @@ void find_requirements(struct manifests *m, struct workload *w)
 	    is_jetstream_configured(m, w))
 		w->need = NEEDS_MAJORITY;
 	/* these have three copies by default: each pod has all data */
-	if (w->need == NEEDS_DATA && replicas == 3 &&
-	    is_any_of(w->result.system, "cockroachdb", "tikv", "rabbitmq-quorum", "redpanda",
-	              "yugabytedb"))
+	bool are_copies = replicas == 3 && is_any_of(w->result.system, "cockroachdb", "tikv",
+	                                             "rabbitmq-quorum", "redpanda", "yugabytedb");
+	if (w->need == NEEDS_DATA && are_copies)
 		w->need = NEEDS_MAJORITY;
+	w->has_parts = !w->system_is_set ? w->need == NEEDS_DATA :
+	               divides_data(w->result.system) && !are_copies && !w->is_ceph_pool;
 	w->result.needs = w->drain_needs = w->need == NEEDS_MAJORITY ? replicas / 2 + 1 : 1;
 	if (!w->system_is_set) {
 		if (w->is_ceph_pool)

@@ -566,8 +566,9 @@ static void report_unseen_data(struct manifests *m, const struct workload *w)
 {
 	struct diag *d = add_manifest_finding(
 		m, w, "FL605", SEVERITY_NOTE, w->pos,
-		"'%s' is checked only for the loss of all pods: manifests don't show which pods of %s have "
-		"which data", w->result.name, w->result.system);
+		"'%s' is checked %s: manifests don't show which pods of %s have which data", w->result.name,
+		w->result.needs > 1 ? "as if all pods had the same data" : "only for the loss of all pods",
+		w->result.system);
 
 	diag_hint(m->files.at[w->result.file].diags, d,
 	          "to check its shards, import them from the running cluster; see 'faultline import'");
@@ -582,7 +583,7 @@ void report_workload(struct manifests *m, struct workload *w)
 	if (found[FINDING_PENDING])
 		report_pending(m, w);
 	/* the loss of all pods matters more */
-	if (w->need == NEEDS_DATA && !w->has_no_data && w->result.replicas > 1 &&
+	if (w->has_parts && !w->has_no_data && w->result.replicas > 1 &&
 	    !found[FINDING_ZONE] && !found[FINDING_HOST])
 		report_unseen_data(m, w);
 }

@@ -53,6 +53,7 @@ struct workload {
 	bool volumes_first;
 	enum member_need need;
 	uint32_t drain_needs;          /* as `result.needs`, while all others are up */
+	bool has_parts;                /* its pods have different parts of the data */
 	bool has_no_data;              /* that another workload doesn't have, too */
 	bool is_arbiter;               /* its pods vote, but have no data */
 	const struct workload *arbiter; /* of this workload, or NULL */

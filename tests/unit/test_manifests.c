@@ -1259,6 +1259,17 @@ static void programs__show_the_system(void **state)
 	assert_finding(RUNS("6", "{image: redpandadata/redpanda}"), "3x3", "FL605", "loss of all pods");
 }
 
+static void annotations__keep_the_note_about_data(void **state)
+{
+	(void)state;
+#define OF_SYSTEM(system, replicas) \
+	STATEFUL_SET(", annotations: {faultline/system: " system "}", replicas, "containers: [{image: own}], " SPREAD)
+	assert_finding(OF_SYSTEM("kafka", "6"), "3x3", "FL605", "only for the loss of all pods");
+	assert_finding(OF_SYSTEM("cockroachdb", "9"), "3x3", "FL605", "as if all pods had the same data");
+	assert_silent(OF_SYSTEM("cockroachdb", "3"), "3x3");
+	assert_silent(OF_SYSTEM("raft", "9"), "3x3");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1275,6 +1286,7 @@ int main(void)
 		cmocka_unit_test(ignored_replicas__are_not_checked),
 		cmocka_unit_test(node_pools__belong_to_the_closest_cluster),
 		cmocka_unit_test(annotations__override_the_image),
+		cmocka_unit_test(annotations__keep_the_note_about_data),
 		cmocka_unit_test(budgets__can_block_drains),
 		cmocka_unit_test(mistakes__are_errors),
 		cmocka_unit_test(pending_pods__have_a_reason),
