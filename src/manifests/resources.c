@@ -299,6 +299,7 @@ static const struct { const char *key, *pattern; } redundant[] = {
 	{"storageAccountType", "*_zrs"}, /* an old name of skuName */
 	{"replication-type", "regional-pd"},
 	{"type", "hyperdisk-balanced-high-availability"},
+	{"type", "*cloud_regional_disk_auto*"}, /* of Alibaba, perhaps in a list of types */
 };
 
 /* Whether the parameters of a StorageClass ask for disks in several zones. */

@@ -1095,6 +1095,8 @@ static void disks__keep_pods_in_a_zone(void **state)
 		{"storageClassName: a", "provisioner: disk.csi.azure.com, parameters: {skuname: premium_zrs}", false},
 		{"storageClassName: a", "provisioner: pd.csi.storage.gke.io, parameters: {type: pd-ssd}", true},
 		{"storageClassName: a", "provisioner: pd.csi.storage.gke.io, parameters: {replication-type: regional-pd}", false},
+		{"", "provisioner: diskplugin.csi.alibabacloud.com, parameters: {type: cloud_essd}", true},
+		{"", "provisioner: diskplugin.csi.alibabacloud.com, parameters: {type: cloud_regional_disk_auto}", false},
 		{"", "provisioner: ebs.csi.aws.com", true},
 		{"", "provisioner: csi.scaleway.com", true},
 		{"", "provisioner: unknown.example.com", false},
