@@ -97,6 +97,12 @@ static bool has_annotation(const struct resource *r, const char *key, const char
 	return yaml_is(yaml_get(yaml_path(r->node, "metadata.annotations"), key), value);
 }
 
+/* Adds a note for a resource without a key that only patches for Kustomize omit. */
+static void report_missing_key(const struct resource *r, const char *key)
+{
+	report_patch(r, arena_printf(&r->m->arena, "without '%s', it counts as a patch", key));
+}
+
 typedef VEC(const char *) name_list;
 
 /*
@@ -182,6 +188,10 @@ static void read_ceph_cluster(const struct resource *r)
 
 	if (yaml_is(yaml_path(r->spec, "external.enable"), "true")) /* it runs elsewhere */
 		return;
+	if (!yaml_get(r->spec, "cephVersion")) {
+		report_missing_key(r, "cephVersion");
+		return;
+	}
 	struct workload *w = add_workload(r, MONITOR_LABEL, count, 3);
 	w->rules.labels = with_labels(r, pairs, NULL);
 	w->selector = selector_for(r, pairs, 1);
@@ -398,8 +408,12 @@ static void read_kafka_part(const struct resource *r, const char *part, const ch
 	const struct yaml_node *template = yaml_get(spec, "template");
 	const char *name = arena_printf(&r->m->arena, "%s-%s", r->name, part);
 
-	if (!yaml_text(replicas) || !yaml_get(spec, "storage"))
+	if (!yaml_text(replicas))
 		return;
+	if (!yaml_get(spec, "storage")) {
+		report_missing_key(r, arena_printf(&r->m->arena, "%s.storage", part));
+		return;
+	}
 	struct workload *w = add_workload(r, name, replicas, 0);
 	w->rules.labels = kafka_labels(r, r->name, part, template);
 	w->rules.labels = add_label(&r->m->arena, "strimzi.io/name", name, w->rules.labels);
@@ -485,8 +499,10 @@ static void read_tidb(const struct resource *r)
 {
 	/* a patch for Kustomize has no images */
 	if (!yaml_get(r->spec, "version") && !yaml_path(r->spec, "pd.baseImage") &&
-	    !yaml_path(r->spec, "pd.image"))
+	    !yaml_path(r->spec, "pd.image")) {
+		report_missing_key(r, "version");
 		return;
+	}
 	for (size_t i = 0; i < COUNT_OF(parts); i++)
 		read_part(r, i);
 }
@@ -795,7 +811,7 @@ static const struct {
 	{"RabbitmqCluster", "rabbitmq.com", NULL, read_rabbitmq},
 	{"TidbCluster", "pingcap.com", NULL, read_tidb},
 	{"CrdbCluster", "crdb.cockroachlabs.com", NULL, read_cockroach},
-	{"CephCluster", ROOK, "cephVersion", read_ceph_cluster},
+	{"CephCluster", ROOK, NULL, read_ceph_cluster},
 	{"CephBlockPool", ROOK, NULL, read_ceph_pool},
 	{"CephFilesystem", ROOK, NULL, read_ceph_filesystem},
 	{"CephObjectStore", ROOK, NULL, read_ceph_store},
@@ -814,10 +830,14 @@ void read_operator_resource(const struct resource *r)
 {
 	size_t first = r->m->workloads.len;
 
-	ARRAY_EACH(k, kinds, COUNT_OF(kinds))
-		if (!strcmp(r->kind, k->kind) && !strcmp(r->group, k->group) &&
-		    (!k->required || yaml_get(r->spec, k->required)))
+	ARRAY_EACH(k, kinds, COUNT_OF(kinds)) {
+		if (strcmp(r->kind, k->kind) != 0 || strcmp(r->group, k->group) != 0)
+			continue;
+		if (k->required && !yaml_get(r->spec, k->required))
+			report_missing_key(r, k->required);
+		else
 			k->read(r);
+	}
 	/* Annotations of a resource are about all of its workloads, from number `first` on. */
 	struct workload set = {0};
 

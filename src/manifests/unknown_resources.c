@@ -62,13 +62,12 @@ static void report_unknown_resource(const struct resource *r)
 	                    "faultline check -");
 }
 
-static void report_patch(const struct resource *r)
+void report_patch(const struct resource *r, const char *why)
 {
 	struct diag_list *diags = r->m->files.at[r->file].diags;
 	const struct yaml_node *name = yaml_path(r->node, "metadata.name");
 	struct diag *d = diag_add(diags, "FL605", SEVERITY_NOTE, name ? name->pos : r->node->pos,
-	                          "%s '%s' is not checked: a kustomization lists its file as a patch",
-	                          r->kind, r->name);
+	                          "%s '%s' is not checked: %s", r->kind, r->name, why);
 
 	d->service = r->name;
 	diag_hint(diags, d, "check the result: kustomize build DIR | faultline check -");
@@ -82,7 +81,7 @@ bool is_listed_patch(const struct resource *r)
 void report_unchecked_resource(const struct resource *r)
 {
 	if (is_listed_patch(r))
-		report_patch(r);
+		report_patch(r, "a kustomization lists its file as a patch");
 	else
 		report_unknown_resource(r);
 }

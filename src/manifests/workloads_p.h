@@ -251,6 +251,8 @@ void read_operator_resource(const struct resource *r);
 
 /* Whether a kustomization lists the file of a resource as a patch. */
 bool is_listed_patch(const struct resource *r);
+/* Adds a note that a resource is skipped as a patch. */
+void report_patch(const struct resource *r, const char *why);
 /* Adds a note for a patch, or if a custom resource seems to create several pods. */
 void report_unchecked_resource(const struct resource *r);
 

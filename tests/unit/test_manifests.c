@@ -537,7 +537,6 @@ static void operators__add_rules(void **state)
 	}
 	assert_finding(COCKROACH(ZONES("")), "3x3", "FL605", "-feature-gates=TopologySpreadRules=true");
 	assert_silent(CEPH("CephCluster", "cephVersion: {}, external: {enable: true}"), "3x3");
-	assert_silent(CEPH("CephCluster", "mon: {count: 5}"), "3x3"); /* a patch */
 }
 
 #define POSTGRES(affinity) "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: pg}\nspec: {instances: 3, storage: " \
@@ -1132,11 +1131,6 @@ static void patches__are_no_workloads(void **state)
 		"apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 5, template: {spec: {containers: "
 		"[{name: web, image: 'web:2'}]}}}\n",
 		"apiVersion: argoproj.io/v1alpha1\nkind: Rollout\nmetadata: {name: web}\nspec: {replicas: 5, selector: {}}\n",
-		"apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: pg}\nspec: {instances: 5}\n",
-		"apiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nmetadata: {name: broker}\nspec: {replicas: 5}\n",
-		"apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {replicas: 5}}\n",
-		"apiVersion: elasticsearch.k8s.elastic.co/v1\nkind: Elasticsearch\nmetadata: {name: a}\nspec: {nodeSets: [{name: a, "
-		"count: 5}]}\n",
 		STATEFUL_SET("", "3", "containers: [{image: etcd}], " SPREAD)
 		"---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: a}\nspec: {maxUnavailable: 1}\n",
 	};
@@ -1272,6 +1266,30 @@ static void annotations__keep_the_note_about_data(void **state)
 	assert_silent(OF_SYSTEM("raft", "9"), "3x3");
 }
 
+static void incomplete_resources_of_operators__get_a_note(void **state)
+{
+	(void)state;
+	static const char *const texts[] = {
+		"apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: pg}\nspec: {instances: 5}\n",
+		"apiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nmetadata: {name: broker}\nspec: {replicas: 5}\n",
+		"apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {replicas: 5}}\n",
+		"apiVersion: elasticsearch.k8s.elastic.co/v1\nkind: Elasticsearch\nmetadata: {name: a}\nspec: {nodeSets: [{name: a, count: 5}]}\n",
+		"apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: {name: a}\nspec: {pd: {replicas: 5}}\n",
+		"apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {name: a}\nspec: {mon: {count: 5}}\n",
+	};
+
+	for (size_t i = 0; i < COUNT_OF(texts); i++) {
+		struct checked c;
+
+		check_text(&c, texts[i], "3x3", NULL);
+		assert_int_equal(c.diags.all.len, 1);
+		assert_string_equal(c.diags.all.at->code, "FL605");
+		assert_non_null(strstr(c.diags.all.at->message, "it counts as a patch"));
+		end_check(&c);
+	}
+	assert_silent("apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {name: a}\nspec: {external: {enable: true}}\n", "3x3");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1315,6 +1333,7 @@ int main(void)
 		cmocka_unit_test(arbiters__vote),
 		cmocka_unit_test(disks__keep_pods_in_a_zone),
 		cmocka_unit_test(patches__are_no_workloads),
+		cmocka_unit_test(incomplete_resources_of_operators__get_a_note),
 		cmocka_unit_test(sizes__are_zones_and_nodes),
 		cmocka_unit_test(failed_domains__count_beside_a_canary),
 		cmocka_unit_test(selectors__match_pods_without_a_workload),
