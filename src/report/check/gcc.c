@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "report/check/check_report_p.h"
+#include "report/diagnostics.h"
 
 static void add_gcc_line(struct strbuf *sb, const char *name, struct src_pos pos,
                          const char *severity, const char *message)
@@ -18,10 +19,16 @@ static void add_gcc_line(struct strbuf *sb, const char *name, struct src_pos pos
 
 static void gcc_finding(struct report *r, const struct checked_file *file, const struct diag *d)
 {
-	CLEANUP(sb_release) struct strbuf lines = {0};
+	CLEANUP(sb_release) struct strbuf lines = {0}, shards = {0};
 
 	add_gcc_line(&lines, path_at_position(r, file, d->pos), d->pos, severity_name(d->severity),
 	             d->message);
+	sb_add_affected_shards(&shards, d);
+	if (shards.len) {
+		sb_add(&lines, " (");
+		sb_add_clean(&lines, sb_text(&shards), shards.len);
+		sb_addc(&lines, ')');
+	}
 	sb_addf(&lines, " [%s]\n", d->code);
 	if (d->also.line && d->also_message) {
 		add_gcc_line(&lines, path_at_position(r, file, d->also), d->also, "note", d->also_message);
