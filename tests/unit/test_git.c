@@ -501,6 +501,16 @@ static void errors_in_settings__are_reported_by_all_commands(void **state)
 		"rm .faultline.yaml; mkdir .faultline.yaml; all 3 \"cannot read '.faultline.yaml'\"\n");
 }
 
+static void a_new_manifest__has_a_section_in_markdown(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"workload StatefulSet etcd 3 etcd >e.yaml; workload Deployment web '{{.Values.n}}' nginx >t.yaml; echo 'a: b' >o.yaml\n"
+		"run 0 diff --git HEAD --format markdown --nodes 3x3 e.yaml t.yaml o.yaml; says '^### e.yaml is new'; says FL601\n"
+		"[ $(grep -c '^###' \"$out\") = 1 ]\n"
+		"run 0 diff --git HEAD --format markdown e.yaml; [ -z \"$(grep '^###' \"$out\")\" ]\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -525,6 +535,7 @@ int main(void)
 		cmocka_unit_test(manifests__have_their_nearest_settings),
 		cmocka_unit_test(patches_of_a_kustomization__are_skipped),
 		cmocka_unit_test(manifests__are_compared_with_their_findings),
+		cmocka_unit_test(a_new_manifest__has_a_section_in_markdown),
 		cmocka_unit_test(excluded_files__are_skipped_in_hooks),
 		cmocka_unit_test(a_named_part__is_checked_with_its_placement),
 		cmocka_unit_test(exports__have_only_new_findings),
