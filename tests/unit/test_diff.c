@@ -387,6 +387,33 @@ static void custom_rules__are_requirements(void **state)
 	assert_senses(rule, WITH_RULE("b", "error", "SELECT 1"), 0);
 }
 
+static void a_level_with_a_synonym__is_the_same_level(void **state)
+{
+	(void)state;
+#define WITH_LEVEL(level, service) \
+	"faultline: 1\nlevels: [" level ", node]\ntopology: {a: [a1, a2], b: [b1], c: [c1]}\nservices: {s: {" service "}}\n"
+	static const struct { const char *old, *new; unsigned senses; } all[] = {
+		{WITH_LEVEL("az", "survive: [az], spread: {az: even}, replicas: [a1, b1, c1]"),
+		 WITH_LEVEL("zone", "survive: [zone], spread: {zone: even}, replicas: [a1, b1, c1]"), 0},
+		{WITH_LEVEL("az", "replicas: [a1, b1, c1]"), WITH_LEVEL("zone", "replicas: [a1, a2, c1]"), DIFF_WORSE},
+		{WITH_LEVEL("az", "survive: [az], replicas: [a1, b1, c1]"),
+		 WITH_LEVEL("zone", "survive: [node], replicas: [a1, b1, c1]"), DIFF_WORSE},
+		{WITH_LEVEL("az", "survive: [az], replicas: [a1, b1, c1]"),
+		 WITH_LEVEL("rack", "survive: [rack], replicas: [a1, b1, c1]"), DIFF_WORSE | DIFF_BETTER},
+	};
+
+	for (size_t i = 0; i < COUNT_OF(all); i++) {
+		struct judged_file old, new;
+
+		evaluate_text(&old, all[i].old);
+		evaluate_text(&new, all[i].new);
+		assert_int_equal(senses_of(&old, &new), all[i].senses | DIFF_CHANGED);
+		assert_int_equal(senses_of(&new, &old), swapped(all[i].senses | DIFF_CHANGED));
+		forget(&old);
+		forget(&new);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -401,6 +428,7 @@ int main(void)
 		cmocka_unit_test(more_of_the_same__is_not_worse),
 		cmocka_unit_test(a_shard_that_got_weak__is_worse_where_another_was),
 		cmocka_unit_test(goals__include_those_of_narrower_levels),
+		cmocka_unit_test(a_level_with_a_synonym__is_the_same_level),
 		cmocka_unit_test(custom_rules__are_requirements),
 	};
 

@@ -84,8 +84,7 @@ static bool has_unpaired(const struct diff *d, enum diff_side side, domain_id pa
 static bool have_same_level(const struct diff *d, domain_id old, domain_id new)
 {
 	const struct model *before = diff_model(d, DIFF_OLD), *now = diff_model(d, DIFF_NEW);
-	const char *level = before->levels[before->domains[old].level - 1];
-	uint8_t same = (uint8_t)level_named(now, level, strlen(level)), is = now->domains[new].level;
+	uint8_t same = d->new_level[before->domains[old].level], is = now->domains[new].level;
 
 	return same ? same == is : !d->old_level[is];
 }
@@ -186,12 +185,29 @@ static void pair_moved(struct diff *d)
 	}
 }
 
+/* Pairs levels that are left and have the same name, or with `synonyms` such as "az" and "zone". */
+static void pair_levels(struct diff *d, bool synonyms)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	for (uint8_t i = 1; i <= new->nlevels; i++)
+		for (uint8_t k = 1; k <= old->nlevels && !d->old_level[i]; k++) {
+			const char *was = old->levels[k - 1], *is = new->levels[i - 1];
+
+			if (d->new_level[k] || strcmp(synonyms ? usual_level_name(was) : was,
+			                              synonyms ? usual_level_name(is) : is) != 0)
+				continue;
+			d->old_level[i] = k;
+			d->new_level[k] = i;
+		}
+}
+
 static void diff_pair_places(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
 
-	for (uint32_t i = 1; i <= new->nlevels; i++)
-		d->old_level[i] = (uint8_t)level_named(old, new->levels[i - 1], strlen(new->levels[i - 1]));
+	pair_levels(d, false);
+	pair_levels(d, true);
 	pair_domains(d, ROOT, ROOT);
 	for (domain_id i = 0; i < old->ndomains; i++)
 		if (is_paired(d, DIFF_OLD, i))

@@ -70,8 +70,9 @@ struct diff {
 	bool undecided;    /* a search stopped early, so some tolerances may be higher */
 
 	match_map places, services, shards;
-	/* [level of the new file] level with the same name in the old file, or 0 */
+	/* [level of the new file] level of the old file with the same name or a synonym, or 0 */
 	uint8_t old_level[MAX_LEVELS + 1];
+	uint8_t new_level[MAX_LEVELS + 1]; /* the reverse */
 	/* number of shards that exist only in one file, by service, and whether there are none */
 	uint64_t *shards_only[DIFF_SIDES];
 	bool same_shards;

@@ -23,12 +23,20 @@ static const struct service *service_of(const struct diff *d, const uint32_t ser
 	return &diff_model(d, side)->services[services[side]];
 }
 
+/* Returns the level of one file for the name of a level in either file, or 0. */
+static uint32_t level_in(const struct diff *d, enum diff_side side, const char *name)
+{
+	const uint8_t *from_other = side == DIFF_OLD ? d->old_level : d->new_level;
+	uint32_t level = level_named(diff_model(d, side), name, strlen(name));
+
+	return level ? level : from_other[level_named(diff_model(d, !side), name, strlen(name))];
+}
+
 /* Returns whether each domain of the level `inner` is inside one of `outer`, or is the same. */
 static bool level_covers(const struct diff *d, const char *outer, const char *inner)
 {
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		uint32_t a = level_named(diff_model(d, side), outer, strlen(outer));
-		uint32_t b = level_named(diff_model(d, side), inner, strlen(inner));
+		uint32_t a = level_in(d, side, outer), b = level_in(d, side, inner);
 
 		if (a && b)
 			return a <= b;
@@ -119,10 +127,11 @@ static const struct spread_goal *same_spread(const struct diff *d, enum diff_sid
 	const struct service *s = service_of(d, services, side);
 	const char *level = level_label(diff_model(d, of), goal->level);
 
-	for (uint32_t i = 0; i < s->nspread; i++)
-		if (s->spread[i].kind == goal->kind &&
-		    !strcmp(level_label(diff_model(d, side), s->spread[i].level), level))
-			return &s->spread[i];
+	ARRAY_EACH(own, s->spread, s->nspread)
+		if (own->kind == goal->kind &&
+		    (own->level == level_in(d, side, level) ||
+		     !strcmp(level_label(diff_model(d, side), own->level), level)))
+			return own;
 	return NULL;
 }
 
@@ -432,7 +441,17 @@ static void compare_systems(struct diff *d, const uint32_t services[DIFF_SIDES])
 		add_value(d, services[DIFF_NEW], now->name, before->value, now->value);
 }
 
-/* ---- shared domains ---- */
+/* ---- levels and shared domains ---- */
+
+static void compare_levels(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	for (uint8_t i = 1; i <= new->nlevels; i++)
+		if (d->old_level[i] && strcmp(level_label(old, d->old_level[i]), level_label(new, i)) != 0)
+			add_parameter(d, "", "name of a level", level_label(old, d->old_level[i]),
+			              level_label(new, i));
+}
 
 static uint64_t hash_members(const struct diff *d, enum diff_side side, const struct shared *s)
 {
@@ -498,6 +517,7 @@ void diff_find_setting_changes(struct diff *d)
 		compare_in_sync(d, s, &old->sem, &new->sem);
 		compare_systems(d, services);
 	}
+	compare_levels(d);
 	compare_shared(d);
 	compare_rules(d);
 	for (size_t i = 0; i < d->goals.len; i++)
