@@ -50,12 +50,9 @@ void loads_in(struct loads *l, const struct state *s, struct machine_load *ret);
 
 /* Returns the busiest machine that is up, or NO_DOMAIN. The first one of equals. */
 domain_id busiest_machine(const struct model *m, const struct machine_load *machines);
-/*
- * Returns the busiest machine that has too much, or NO_DOMAIN, and how many others have. With
- * `before`, only machines count that carry more than there.
- */
-domain_id most_overloaded(const struct model *m, const struct machine_load *machines, double most,
-                          const struct machine_load *before, uint32_t *ret_others);
+/* Returns the busiest machine that has too much, or NO_DOMAIN, and how many others have. */
+domain_id most_overloaded(const struct model *m, const struct machine_load *machines,
+                          uint32_t *ret_others);
 /* Returns the next service with a replica on a machine, or NO_SERVICE. Set *at to 0 first. */
 uint32_t next_service_on(const struct model *m, domain_id machine, uint32_t *at);
 /* Sets ret[service] if a machine with a replica of it carries too much. */

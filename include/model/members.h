@@ -145,6 +145,7 @@ struct replica_move {
 	uint32_t replica;   /* index in the shard: shard_places(m, shard)[replica] */
 	domain_id from, to; /* topology domains */
 };
+typedef VEC(struct replica_move) move_list;
 
 /*
  * Returns why the replicas of a shard can't be moved in the file, as a static text such as "placed

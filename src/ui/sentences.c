@@ -725,7 +725,7 @@ static void word_overload(struct ui *ui, int wording)
 	const struct machine_load *machines = ui->impacts.machines;
 	CLEANUP(sb_release) struct strbuf text = {0};
 	uint32_t others;
-	domain_id worst = most_overloaded(ui->m, machines, 1, NULL, &others);
+	domain_id worst = most_overloaded(ui->m, machines, &others);
 
 	sb_add_overload(&text, ui->m, worst, &machines[worst], LOAD_MUST);
 	if (!wording)

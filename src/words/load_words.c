@@ -125,7 +125,7 @@ void sb_add_busiest(struct strbuf *sb, const struct model *m, const struct machi
 	if (!has_load_changed(m, machines) || !load_percent(machines[d].now))
 		return;
 	const struct machine_load *busiest = &machines[d];
-	if (most_overloaded(m, machines, 1, NULL, &others) != NO_DOMAIN && !has_too_much(busiest, 1))
+	if (most_overloaded(m, machines, &others) != NO_DOMAIN && !has_too_much(busiest, 1))
 		others++;
 	sb_add(sb, "The busiest ");
 	sb_add_level(sb, m, m->domains[d].level);

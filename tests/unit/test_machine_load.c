@@ -82,7 +82,7 @@ static void add_texts(json_t *all, const struct model *m, const struct leader_mo
 	CLEANUP(sb_release) struct strbuf leaders = {0}, load = {0}, can = {0};
 	json_t *text = json_array();
 	uint32_t others;
-	domain_id worst = most_overloaded(m, machines, 1, NULL, &others);
+	domain_id worst = most_overloaded(m, machines, &others);
 
 	sb_add_leader_moves(&leaders, m, moves, machines);
 	sb_add_busiest(&load, m, machines);

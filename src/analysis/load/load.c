@@ -479,14 +479,14 @@ domain_id busiest_machine(const struct model *m, const struct machine_load *mach
 	return busiest;
 }
 
-domain_id most_overloaded(const struct model *m, const struct machine_load *machines, double most,
-                          const struct machine_load *before, uint32_t *ret_others)
+domain_id most_overloaded(const struct model *m, const struct machine_load *machines,
+                          uint32_t *ret_others)
 {
 	domain_id worst = NO_DOMAIN;
 	uint32_t n = 0;
 
 	for (domain_id d = 1; d < m->ndomains; d++) {
-		if (!has_too_much(&machines[d], most) || (before && machines[d].now <= before[d].now))
+		if (!has_too_much(&machines[d], 1))
 			continue;
 		n++;
 		if (worst == NO_DOMAIN || machines[d].now > machines[worst].now)

@@ -131,10 +131,11 @@ static bool members_keep_leader(struct eval *ev, const struct evaluated_side *si
 		return false;
 	if (sem->failover == FAILOVER_OPERATOR)
 		return true;
+	if (!semantics_elect_leader(sem))
+		return false;
 	view_from(ev, side->leader);
 	struct criteria criteria = criteria_of_side(ev, side);
-	return semantics_elect_leader(sem) && has_dependencies(ev, side->leader) &&
-	       has_votes(&scope, &criteria);
+	return has_dependencies(ev, side->leader) && has_votes(&scope, &criteria);
 }
 
 static bool can_write_as(struct eval *ev, const struct evaluated_side *side, uint16_t i,

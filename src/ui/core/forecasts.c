@@ -98,7 +98,7 @@ static void loads_update(struct ui *ui)
 		loads_in(im->loads, ui->state, im->machines);
 	follow_leaders(ui);
 	find_overloads_if_killed(ui);
-	if (most_overloaded(ui->m, im->machines, 1, NULL, &others) == NO_DOMAIN)
+	if (most_overloaded(ui->m, im->machines, &others) == NO_DOMAIN)
 		return;
 	im->overloads = xcalloc(ui->m->ndomains, sizeof(*im->overloads));
 	im->overloaded = xcalloc(ui->m->nservices + 1ul, sizeof(*im->overloaded));
