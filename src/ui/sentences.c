@@ -260,7 +260,10 @@ static void add_side_of_cut(struct strbuf *sb, const struct ui *ui)
 		return;
 	sb->text[--sb->len] = '\0';
 	sb_add(sb, ", and ");
-	if (rs->side == CUT_SOME_INSIDE && rs->inside > 1)
+	if (rs->partly_inside)
+		sb_addf(sb, "%" PRIu32 " %s", rs->shards_inside,
+		        rs->shards_inside == 1 ? "shard runs" : "shards run");
+	else if (rs->side == CUT_SOME_INSIDE && rs->inside > 1)
 		sb_addf(sb, "%" PRIu32 " services run", rs->inside);
 	else if (rs->side == CUT_SOME_INSIDE || ui->m->nservices == 1)
 		sb_add_phrase(sb, ui->m, "{service %u} runs", rs->first_inside);

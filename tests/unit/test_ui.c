@@ -354,9 +354,17 @@ static void cut__is_told_of(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	assert_shows(press(&f, ":isolate eu-1<Enter>j"), "\n eu-1 is cut off, and the services run only inside it.\n");
+	assert_shows(press(&f, ":isolate eu-1<Enter>j"), "\n eu-1 is cut off, and 2 shards run only inside it.\n");
 	assert_non_null(strstr(row(&f, "+ eu-1 "), "CUT OFF"));
 	assert_shows(press(&f, "2/g1<Enter>"), "a  CUT OFF ");
+	release(&f);
+	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"
+	              "services: {kv: {shards: {x: [a1, a2, a3], y: [b1, b2, b3]}}}\n", 120, 36, true);
+	assert_shows(press(&f, ":isolate a<Enter>"), "and 1 shard runs only inside it.");
+	release(&f);
+	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"
+	              "services: {x: {replicas: [a1, a2, a3]}, y: {replicas: [b1, b2, b3]}}\n", 120, 36, true);
+	assert_shows(press(&f, ":isolate a<Enter>"), "and x runs only inside it.");
 	release(&f);
 }
 

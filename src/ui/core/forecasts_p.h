@@ -149,8 +149,9 @@ struct remedies {
 	bool known;           /* false with too many shards, too */
 	struct service_remedy *of;    /* [nservices] */
 	enum cut_side side;
-	/* services that run only inside: how many, and the first of them */
-	uint32_t inside, first_inside;
+	/* services with shards that run only inside: how many, the first, and these shards */
+	uint32_t inside, first_inside, shards_inside;
+	bool partly_inside;   /* one of these services has other shards, too */
 };
 void remedies_update(struct ui *ui);
 /*

@@ -95,12 +95,15 @@ static void find_cut_side(const struct ui *ui, struct remedies *rs)
 	    badge_of(&ui->impacts.summary) > BADGE_AT_RISK)
 		return;
 	for (uint32_t s = ui->m->nservices; s-- > 0;) {
-		uint32_t g = ui->m->services[s].first_shard, end = g + ui->m->services[s].nshards;
+		const struct service *sv = &ui->m->services[s];
+		uint32_t inside = 0;
 
-		while (g < end && !runs_inside(ui, g, cuts->place))
-			g++;
-		if (g == end)
+		for (uint32_t i = 0; i < sv->nshards; i++)
+			inside += runs_inside(ui, sv->first_shard + i, cuts->place);
+		if (!inside)
 			continue;
+		rs->partly_inside |= inside < sv->nshards;
+		rs->shards_inside += inside;
 		rs->inside++;
 		rs->first_inside = s;
 	}
