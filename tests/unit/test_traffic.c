@@ -372,16 +372,24 @@ static void slow_shard(const struct state *s, uint32_t shard, struct sums *ret)
 	}
 }
 
+static void slow_sums(const struct state *s, struct sums *ret)
+{
+	*ret = (struct sums){.n = 0};
+	for (uint32_t g = 0; g < engine_model(state_engine(s))->nshards; g++)
+		slow_shard(s, g, ret);
+}
+
 /*
  * Adds the data that failed replicas need when they return: with their old data (`missed`) and as
- * new replicas (`whole`).
+ * new replicas (`whole`). `busy` gets the other traffic at that time, with their new writes.
  */
 static void slow_returns(const struct state *before, const struct state *then, struct sums *missed,
-                         struct sums *whole)
+                         struct sums *whole, struct sums *busy)
 {
 	const struct model *m = engine_model(state_engine(then));
 
 	*missed = *whole = (struct sums){.n = 0};
+	slow_sums(then, busy);
 	for (uint32_t g = 0; g < m->nshards; g++) {
 		struct asked was, is;
 
@@ -395,15 +403,9 @@ static void slow_returns(const struct state *before, const struct state *then, s
 			slow_send(m, missed, place_before(&is, i), is.replicas[i].place,
 			          fmin(is.sv->traffic / k * duration_seconds(HOUR), size));
 			slow_send(m, whole, place_before(&is, i), is.replicas[i].place, size);
+			slow_send(m, busy, place_before(&is, i), is.replicas[i].place, is.sv->traffic / k);
 		}
 	}
-}
-
-static void slow_sums(const struct state *s, struct sums *ret)
-{
-	*ret = (struct sums){.n = 0};
-	for (uint32_t g = 0; g < engine_model(state_engine(s))->nshards; g++)
-		slow_shard(s, g, ret);
 }
 
 static bool close_to(double a, double b)
@@ -531,18 +533,17 @@ static const char *compare_death(const struct fixture *f, const struct failure_t
 	struct step step = {.actions = &kill, .nactions = 1};
 	struct state *then = state_clone(f->state), *rested = state_clone(f->state);
 	double fullest = 0;
-	struct sums now, slow, missed, whole;
+	struct sums busy, slow, missed, whole;
 
 	state_step(then, &step, NULL);
-	slow_sums(f->state, &now);
 	slow_sums(then, &slow);
 	state_step(rested, &(struct step){NULL, 0}, NULL);
-	slow_returns(rested, then, &missed, &whole);
+	slow_returns(rested, then, &missed, &whole, &busy);
 	state_free(rested);
 	state_free(then);
-	if (!times_agree(slow_time(&missed, &now), d->catch_up_s))
+	if (!times_agree(slow_time(&missed, &busy), d->catch_up_s))
 		return "the time to catch up after a death";
-	if (!times_agree(slow_time(&whole, &now), d->refill_s))
+	if (!times_agree(slow_time(&whole, &busy), d->refill_s))
 		return "the time to copy anew after a death";
 	if (!close_to(slow.bytes, d->bytes_per_s))
 		return "the bytes after a death";
