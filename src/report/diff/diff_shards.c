@@ -201,22 +201,58 @@ static uint32_t find_last_unpaired(const struct diff *d, enum diff_side side)
 	return found;
 }
 
-/* Pairs the last unpaired service of each file if most of their shards are on the same domains. */
+static void list_replicas(const struct diff *d, enum diff_side side, uint32_t service,
+                          contents_list *ret)
+{
+	const struct model *m = diff_model(d, side);
+	const struct service *s = &m->services[service];
+
+	for (uint32_t i = 0; i < s->nshards; i++)
+		ARRAY_EACH(at, shard_places(m, s->first_shard + i), shard_size(m, s->first_shard + i)) {
+			uint32_t place = side == DIFF_NEW ? *at : d->places[DIFF_OLD][*at];
+
+			vec_push(ret, (struct by_contents){hash_pair(place, i), i});
+		}
+}
+
+static bool most_are_paired(struct diff *d, contents_list lists[DIFF_SIDES])
+{
+	size_t most = lists[lists[DIFF_OLD].len < lists[DIFF_NEW].len].len;
+
+	return pair_by_contents(lists, false, NULL, d) > most / 2;
+}
+
+/*
+ * Pairs the last unpaired service of each file if most of their shards are on the same domains. In
+ * services of the same system, it is enough that most replicas have stayed.
+ */
 static void pair_last_services(struct diff *d)
 {
 	uint32_t old = find_last_unpaired(d, DIFF_OLD), new = find_last_unpaired(d, DIFF_NEW);
-	contents_list lists[DIFF_SIDES] = {0};
+	contents_list shards[DIFF_SIDES] = {0}, replicas[DIFF_SIDES] = {0};
 
 	if (old == NO_SERVICE || new == NO_SERVICE)
 		return;
-	list_unpaired_shards(d, DIFF_OLD, old, &lists[DIFF_OLD]);
-	list_unpaired_shards(d, DIFF_NEW, new, &lists[DIFF_NEW]);
-	size_t most = lists[lists[DIFF_OLD].len < lists[DIFF_NEW].len].len;
-	if (pair_by_contents(lists, false, NULL, d) > most / 2)
+	list_unpaired_shards(d, DIFF_OLD, old, &shards[DIFF_OLD]);
+	list_unpaired_shards(d, DIFF_NEW, new, &shards[DIFF_NEW]);
+	if (most_are_paired(d, shards)) {
 		pair_renamed_service(d, old, new);
+		return;
+	}
+	const struct service *before = &diff_model(d, DIFF_OLD)->services[old],
+	                     *now = &diff_model(d, DIFF_NEW)->services[new];
+	if (strcmp(before->sem.system, now->sem.system) != 0)
+		return;
+	list_replicas(d, DIFF_OLD, old, &replicas[DIFF_OLD]);
+	list_replicas(d, DIFF_NEW, new, &replicas[DIFF_NEW]);
+	if (most_are_paired(d, replicas)) {
+		pair_renamed_service(d, old, new);
+		pair_by_number(d, before, now, true);
+	}
 }
 
-static void pair_renamed_services(struct diff *d)
+/* Pairs services with the same replicas, if no other one has them. `by_system`: and system. */
+static void pair_equal_services(struct diff *d, bool by_system)
 {
 	contents_list lists[DIFF_SIDES] = {0};
 
@@ -227,12 +263,13 @@ static void pair_renamed_services(struct diff *d)
 
 			if (d->services[side][i] != NO_MATCH)
 				continue;
+			if (by_system)
+				sum += hash_bytes(s->sem.system, strlen(s->sem.system));
 			for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++)
 				sum += hash_replicas(d, side, g);
 			vec_push(&lists[side], (struct by_contents){sum, i});
 		}
 	pair_by_contents(lists, true, pair_renamed_service, d);
-	pair_last_services(d);
 }
 
 /* Adds a shard to the index that finds renamed ones by the names in old findings. */
@@ -270,7 +307,9 @@ void diff_pair_shards(struct diff *d)
 		if (match != NO_SERVICE)
 			pair_services(d, s, match);
 	}
-	pair_renamed_services(d);
+	pair_equal_services(d, false);
+	pair_equal_services(d, true);
+	pair_last_services(d);
 	for (uint32_t s = 0; s < new->nservices; s++)
 		if (d->services[DIFF_NEW][s] != NO_MATCH)
 			pair_renamed_shards_of_service(d, d->services[DIFF_NEW][s], s);
