@@ -98,8 +98,8 @@ struct infeasibility {
 	uint32_t nalternatives;
 	bool can_wait;     /* moves help once drained and cut off domains are back; no alternatives */
 	/*
-	 * After failures: the service with only the requirements that can be met, and the requirements
-	 * that can't be met in full. NULL: nothing has failed, or no requirement can be met.
+	 * After failures, or with inherited requirements: the service with only the requirements that
+	 * can be met, and the requirements that can't be met in full. Otherwise NULL.
 	 */
 	const struct service *reduced_service;
 	/* there are too few destinations for all failed replicas, so some stay where they are */
