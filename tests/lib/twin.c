@@ -347,7 +347,7 @@ static set members_starting(const struct work *k, const struct shard_facts *s, u
 	set starting = 0;
 
 	for (uint32_t i = 0; i < s->n && needs_to_start(s->service); i++)
-		if (has(k->waits[shard] & ~k->started[shard] & ~k->found[shard].stopped, i)
+		if (has((k->waits[shard] | k->restarted[shard]) & ~k->started[shard] & ~k->found[shard].stopped, i)
 		    && !is_down(k->m, k->w->marks, s->places[i], DRAINED))
 			starting |= only(i);
 	return starting;
@@ -865,7 +865,7 @@ static void take_step(struct snapshot *w, const struct step *step, uint32_t numb
 
 	for (uint32_t g = 0; g < w->m->nshards; g++)
 		if (step_has_action_for(&k, VERB_ACCEPT, g))
-			k.started[g] = k.waits[g];
+			k.started[g] = k.waits[g] | k.restarted[g];
 	do
 		evaluate_all(&k);
 	while (start_ready_replicas(&k));

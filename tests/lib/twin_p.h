@@ -285,6 +285,7 @@ struct rules {
 	struct sight sight;
 	bool stuck; /* frozen while a decision is needed */
 	bool leads; /* the leader is up */
+	set followers; /* are promoted before those that were away */
 };
 
 /* Arguments for finding a replica that can write, with the normal expressions or the fallback's. */

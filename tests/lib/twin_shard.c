@@ -35,7 +35,7 @@ static bool is_stuck(const struct shard_facts *s, const struct basis *b, const s
 struct rules rules_of(const struct shard_facts *s, const struct basis *b, const struct quorums *q,
                       const struct sight *sight, bool stuck_before)
 {
-	return (struct rules){q, *sight, is_stuck(s, b, sight, stuck_before), has(sight->live, b->leader)};
+	return (struct rules){q, *sight, is_stuck(s, b, sight, stuck_before), has(sight->live, b->leader), b->followers};
 }
 
 /* Writes are partial if only some shards of a dependency are available, or only in part. */
@@ -150,6 +150,12 @@ static void queue_members(struct queue *q, set members)
 			q->who[q->len++] = i;
 }
 
+static void queue_takers(struct queue *q, const struct rules *r, set members)
+{
+	queue_members(q, r->sight.live & members & r->followers);
+	queue_members(q, r->sight.live & members & ~r->followers);
+}
+
 /*
  * Makes the standby a voter and the voter a standby, also in the electorate. The number of voters
  * stays the same.
@@ -199,7 +205,7 @@ bool twin_promote(const struct shard_facts *s, struct config *c, const struct ru
 {
 	struct queue standbys = {0}, seats = {0};
 
-	queue_members(&standbys, r->sight.live & in_role(c, ROLE_STANDBY));
+	queue_takers(&standbys, r, in_role(c, ROLE_STANDBY));
 	queue_members(&seats, ~r->sight.live & in_role(c, ROLE_VOTER));
 	return s->sem->failover == FAILOVER_AUTO && !is_frozen(s, &r->sight)
 	       && promote_as_few_as_needed(s, c, r, &standbys, &seats, 1) != NOBODY;
@@ -279,7 +285,9 @@ bool twin_shares_coordinator(const struct search *f, uint32_t i)
 {
 	const struct sight *leader = &f->sc->from[f->b->leader];
 
-	return has_coordinator(f->s) && !leader->left.frozen && has(leader->meets, i);
+	return f->s->sem->has_leader && has_coordinator(f->s) && has(in_role(&f->b->config, ROLE_STANDBY), i)
+	       && has(f->sc->live, f->b->leader) && !leader->left.frozen && has(leader->meets, i)
+	       && !has(f->sc->from[i].reach, f->b->leader);
 }
 
 /* A leader stays if it has the votes, or if only an operator replaces it. */
@@ -311,7 +319,8 @@ static uint32_t first_writer(const struct search *f, set who, bool promoting)
 		found = f->b->leader;
 	for (uint32_t i = 0; i < f->s->n; i++)
 		if (has(who, i) && (found == NOBODY || f->sc->from[i].domains > f->sc->from[found].domains)
-		    && !twin_keeps_leader(f, i) && (i == f->b->leader || !members_keep_leader(f))
+		    && !twin_keeps_leader(f, i) && !twin_shares_coordinator(f, i)
+		    && (i == f->b->leader || !members_keep_leader(f))
 		    && twin_writes_from(f, i, promoting))
 			found = i;
 	return found;
@@ -430,8 +439,8 @@ bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct
 	if (size_of(live & members_with(c, IS_COPY)) < twin_at_least_one(s->sem->min_fragments))
 		return false;
 	/* standbys first, then learners, and only as many as needed for writes */
-	queue_members(&takers, live & in_role(c, ROLE_STANDBY));
-	queue_members(&takers, live & in_role(c, ROLE_LEARNER));
+	queue_takers(&takers, r, in_role(c, ROLE_STANDBY));
+	queue_takers(&takers, r, in_role(c, ROLE_LEARNER));
 	queue_members(&seats, ~live & in_role(c, ROLE_VOTER));
 	if (promote_as_few_as_needed(s, c, r, &takers, &seats, 0) != NOBODY)
 		return true;
@@ -815,7 +824,7 @@ static bool find_lagging_leader(const struct shard_facts *s, const struct scene 
 		return true;
 	if (!s->sem->unclean || !standbys || !has(voting, b->leader))
 		return leads_without_writes(s, ret, r);
-	take_seat(ret, first_of(standbys), b->leader);
+	take_seat(ret, first_of(standbys & b->followers ? standbys & b->followers : standbys), b->leader);
 	if (twin_can_write_promoted(s, r, ret) != ANSWER_NO)
 		return true;
 	if (twin_has_enough_voters(s, &b->config, live))
@@ -879,7 +888,7 @@ static void count_as_live(const struct shard_facts *s, struct scene *sc, set bla
 /* Returns whether replica i, other empty replicas and arbiters are a quorum by themselves. */
 static bool elected_without_data(const struct shard_facts *s, const struct basis *b, const struct scene *sc, uint32_t i)
 {
-	struct rules r = {twin_quorums_of(s, b->fallback), sc->from[i], is_frozen(s, &sc->from[i]), false};
+	struct rules r = {twin_quorums_of(s, b->fallback), sc->from[i], is_frozen(s, &sc->from[i]), false, b->followers};
 
 	r.sight.live &= sc->blank | in_role(&b->config, ROLE_ARBITER);
 	return twin_can_write_promoted(s, &r, &b->config) != ANSWER_NO;
@@ -1198,7 +1207,7 @@ static duration time_to_detect(const struct judging *h, set waited)
 /* With rejoin: late, writes wait for replicas that started, if the others are no quorum. */
 static bool waits_for_started(const struct judging *h)
 {
-	struct rules others = {h->v.r.q, h->v.r.sight, false};
+	struct rules others = {h->v.r.q, h->v.r.sight, false, false, h->v.r.followers};
 
 	others.sight.left = (struct dependency_limits){.no_writes = false};
 	others.sight.live &= ~h->started;
@@ -1859,7 +1868,7 @@ static void settle_step(struct judging *h, struct shard_condition *g)
  */
 static bool has_lost_quorum(const struct judging *h, const struct shard_condition *g)
 {
-	struct rules r = {h->v.r.q, h->v.r.sight, false, false};
+	struct rules r = {h->v.r.q, h->v.r.sight, false, false, h->v.r.followers};
 
 	r.sight.left = (struct dependency_limits){.no_writes = false};
 	if (twin_elects(h->s) && has(r.sight.live, g->now.leader) && has_votes(h->s, &r, &g->now.config))

@@ -100,7 +100,7 @@ static bool add_side_by_hand(const struct search *f, const struct basis *before,
 
 	for (uint32_t i = 0; i < f->s->n && f->s->sem->discards_side; i++) {
 		struct rules r = rules_of(f->s, before, q, &f->sc->from[i], f->stuck);
-		struct rules by_hand = {q, r.sight, false};
+		struct rules by_hand = {q, r.sight, false, false, r.followers};
 		struct party p = {i, true, q, *before, *before};
 
 		if (!has(copies, i) || !twin_fill_seats(f->s, &p.verdict.config, &by_hand)

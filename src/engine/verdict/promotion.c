@@ -22,8 +22,13 @@ static void set_role(uint8_t *seat, unsigned role)
 void promotion_add_role(struct promotion_candidates *q, const struct shard_class *k,
                         const uint8_t *members, const uint8_t *faults, unsigned role)
 {
+	/* those that have followed the leader have newer data than those that were away */
 	for (uint16_t i = 0; next_in_role(k, members, faults, role, true, &i); i++)
-		q->standby[q->nstandbys++] = i;
+		if (members[i] & MEMBER_ASYNC)
+			q->standby[q->nstandbys++] = i;
+	for (uint16_t i = 0; next_in_role(k, members, faults, role, true, &i); i++)
+		if (!(members[i] & MEMBER_ASYNC))
+			q->standby[q->nstandbys++] = i;
 }
 
 /* Lists the standbys that are up, and all voters that are down. */

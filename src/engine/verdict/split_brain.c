@@ -138,13 +138,22 @@ static bool members_keep_leader(struct eval *ev, const struct evaluated_side *si
 	return has_dependencies(ev, side->leader) && has_votes(&scope, &criteria);
 }
 
+/* Returns whether a standby meets the leader, which is up, at their coordinator. */
+static bool shares_coordinator(const struct eval *ev, const struct evaluated_side *side, uint16_t i)
+{
+	return ev->class->sem->has_leader && ev->class->can_freeze && ev->partition &&
+	       member_role(side->members[i]) == ROLE_STANDBY &&
+	       is_live(ev->faults_real, side->leader) && reaches_coordinator(ev, side->leader) &&
+	       separation(ev->partition, i, side->leader) == MEET_ELSEWHERE;
+}
+
 static bool can_write_as(struct eval *ev, const struct evaluated_side *side, uint16_t i,
                          struct write_option option, const uint8_t *taken)
 {
 	uint8_t members[MAX_REPLICAS];
 
 	return !(taken && taken[i]) && option.may(ev, side->members, i) &&
-	       !coordinator_keeps(ev, side->leader, i) &&
+	       !coordinator_keeps(ev, side->leader, i) && !shares_coordinator(ev, side, i) &&
 	       (i == side->leader || !members_keep_leader(ev, side)) &&
 	       can_write_from(ev, i, side, members, option.means == WRITES_AFTER_PROMOTION) ==
 	           option.means;
@@ -394,12 +403,9 @@ static bool belongs_to_other(const struct eval *ev, const struct evaluated_side 
  */
 static bool may_take_over(const struct eval *ev, const struct evaluated_side *side, uint16_t i)
 {
-	bool coordinated = ev->class->can_freeze && reaches_coordinator(ev, side->leader) &&
-	                   separation(ev->partition, i, side->leader) == MEET_ELSEWHERE;
-
 	return ev->class->sem->has_leader && member_role(side->members[i]) == ROLE_STANDBY &&
 	       is_live(ev->faults_real, side->leader) && !reaches(ev, i, side->leader) &&
-	       !coordinated && !belongs_to_other(ev, side, i);
+	       !shares_coordinator(ev, side, i) && !belongs_to_other(ev, side, i);
 }
 
 /* Returns how replica i can write independently: by its own quorum, or by taking over. */
