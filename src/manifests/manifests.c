@@ -417,7 +417,12 @@ static void assign_scopes(struct manifests *m)
 	find_repeats(m, repeats);
 	for (uint32_t i = 0; i < n && repeats[shared]; i++)
 		m->files.at[i].scope = narrow[i];
-	free_all(repeats, narrow);
+	bool *is_used = xcalloc(n + 1, sizeof(*is_used));
+	VEC_EACH(w, &m->workloads)
+		is_used[m->files.at[w->result.file].scope] = true;
+	VEC_EACH(file, &m->files)
+		file->scope_has_workloads = is_used[file->scope];
+	free_all(repeats, narrow, is_used);
 }
 
 /* ---- manifests ---- */
@@ -560,6 +565,26 @@ static void check_running_pods(struct manifests *m)
 	check_room(m);
 }
 
+/*
+ * The least number of pods that the closest autoscaler keeps replaces the one in the workload. If a
+ * single pod is enough for it, the workload is checked as it is written.
+ */
+static void apply_autoscaler(const struct manifests *m, struct workload *w)
+{
+	struct workload_result *r = &w->result;
+	const struct autoscaler *found = NULL;
+
+	for (const struct autoscaler *a = m->autoscalers; a; a = a->next)
+		if (!strcmp(a->kind, r->kind) && !strcmp(a->name, r->name) && !strcmp(a->space, r->space) &&
+		    can_apply_to(m, a->file, w) &&
+		    (!found || closeness(m, a->file, r->file) >= closeness(m, found->file, r->file)))
+			found = a;
+	if (!found)
+		return;
+	w->may_have_one_pod = found->least == 1;
+	r->replicas = found->least > 1 ? found->least : r->replicas;
+}
+
 void manifests_check(struct manifests *m)
 {
 	size_t checked = 0;
@@ -572,24 +597,14 @@ void manifests_check(struct manifests *m)
 		read_operator_resource(&m->operated.at[i]);
 	VEC_EACH(r, &m->unchecked)
 		report_unchecked_resource(r);
-	/*
-	 * The least number of pods that an autoscaler keeps replaces the one in the workload. If a
-	 * single pod is enough for it, the workload is checked as it is written. Workloads without pods
-	 * have nothing to check.
-	 */
+	assign_scopes(m);
 	VEC_EACH(w, &m->workloads)
-		for (const struct autoscaler *a = m->autoscalers; a; a = a->next)
-			if (!strcmp(a->kind, w->result.kind) && !strcmp(a->name, w->result.name) &&
-			    !strcmp(a->space, w->result.space)) {
-				w->may_have_one_pod = a->least == 1;
-				w->result.replicas = a->least > 1 ? a->least : w->result.replicas;
-			}
-	VEC_KEEP(w, &m->workloads, w->result.replicas);
+		apply_autoscaler(m, w);
+	VEC_KEEP(w, &m->workloads, w->result.replicas); /* the others have nothing to check */
 	vec_sort(&m->workloads, compare_files);
 	name_zones(m);
 	for (size_t i = 0; i < m->workloads.len; i++)
 		assume_labels(m, &m->workloads.at[i]);
-	assign_scopes(m);
 	find_pool_groups(m);
 	find_arbiters(m);
 	count_other_pods(m);

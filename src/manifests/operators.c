@@ -209,6 +209,13 @@ static void read_ceph_cluster(const struct resource *r)
 
 /* ---- pools ---- */
 
+/* Whether a resource is closer to a pool than `best`, which can be NULL. */
+static bool is_closer(const struct resource *r, const struct resource *best,
+                      const struct resource *pool)
+{
+	return !best || closeness(r->m, r->file, pool->file) > closeness(r->m, best->file, pool->file);
+}
+
 /*
  * Replicas are on nodes where the cluster of the same namespace can use disks. Without the cluster,
  * that may be any node.
@@ -216,14 +223,18 @@ static void read_ceph_cluster(const struct resource *r)
 static void find_disks(const struct resource *pool, struct pod_rules *ret)
 {
 	static const struct toleration any = {.exists = true};
+	const struct resource *cluster = NULL;
 
 	VEC_EACH(r, &pool->m->operated)
-		if (!strcmp(r->kind, "CephCluster") && !strcmp(r->space, pool->space)) {
-			read_placement(r, "osd", ret);
-			ret->domain_rules = NULL; /* those of disks say nothing about replicas */
-			return;
-		}
-	ret->tolerations = &any;
+		if (!strcmp(r->kind, "CephCluster") && !strcmp(r->space, pool->space) &&
+		    is_closer(r, cluster, pool))
+			cluster = r;
+	if (!cluster) {
+		ret->tolerations = &any;
+		return;
+	}
+	read_placement(cluster, "osd", ret);
+	ret->domain_rules = NULL; /* those of disks say nothing about replicas */
 }
 
 /* The label of nodes for a failure domain, such as "rack". */
@@ -302,16 +313,6 @@ static void read_ceph_store(const struct resource *r)
 
 #define STRIMZI "kafka.strimzi.io"
 
-/* 3: in the same file, 2: in the same directory, 1: elsewhere. */
-static unsigned closeness(const struct resource *a, const struct resource *b)
-{
-	const char *x = a->m->files.at[a->file].source->name, *y = b->m->files.at[b->file].source->name;
-	const char *x_end = strrchr(x, '/'), *y_end = strrchr(y, '/');
-	size_t x_len = x_end ? (size_t)(x_end - x) : 0, y_len = y_end ? (size_t)(y_end - y) : 0;
-
-	return a->file == b->file ? 3 : x_len == y_len && !memcmp(x, y, x_len) ? 2 : 1;
-}
-
 /* The closest one, because staging and production can have clusters of the same name. */
 static const struct resource *find_kafka(const struct resource *pool, const char *cluster)
 {
@@ -320,7 +321,7 @@ static const struct resource *find_kafka(const struct resource *pool, const char
 	VEC_EACH(r, &pool->m->operated)
 		if (cluster && !strcmp(r->kind, "Kafka") && !strcmp(r->group, STRIMZI) &&
 		    !strcmp(r->name, cluster) && !strcmp(r->space, pool->space) &&
-		    (!found || closeness(r, pool) > closeness(found, pool)))
+		    is_closer(r, found, pool))
 			found = r;
 	return found;
 }

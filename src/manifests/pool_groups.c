@@ -244,14 +244,34 @@ static void report_group(struct group_check *c)
 		diag_hint(c->m->files.at[last->result.file].diags, d, "%s", advice);
 }
 
-/* The level that is set for any pool, or NULL. */
-static const char *find_set_level(const struct pool_group *group)
+/* The strictest level that is set for any pool, or else the usual one. */
+static enum failure_level find_group_level(const struct manifests *m,
+                                           const struct pool_group *group)
 {
-	const struct workload *w = group->first;
+	enum failure_level level = FAILURE_OF_NOTHING;
+	bool is_set = false;
 
-	while (w && !w->survive)
-		w = w->next_pool;
-	return w ? w->survive : NULL;
+	for (const struct workload *w = group->first; w && level != FAILURE_OF_ZONE; w = w->next_pool) {
+		enum failure_level own = find_required_level(m, w->survive, group->replicas);
+
+		is_set |= w->survive != NULL;
+		level = w->survive && own != FAILURE_OF_NOTHING ? own : level;
+	}
+	return is_set ? level : find_required_level(m, NULL, group->replicas);
+}
+
+/* A system that is set for a pool decides how many pods all pools need together. */
+static void apply_set_systems(const struct manifests *m, struct pool_group *group)
+{
+	uint32_t most = 0, needs;
+
+	for (const struct workload *w = group->first; w; w = w->next_pool) {
+		if (!w->system_is_set || !m->set.members_needed ||
+		    !m->set.members_needed(w->result.system, group->replicas, &needs))
+			needs = group->needs;
+		most = needs > most ? needs : most;
+	}
+	group->needs = most;
 }
 
 void check_pool_groups(struct manifests *m)
@@ -262,7 +282,8 @@ void check_pool_groups(struct manifests *m)
 
 		if (!w->group || w->group->first != w)
 			continue;
-		c.level = find_required_level(m, find_set_level(w->group), w->group->replicas);
+		apply_set_systems(m, w->group);
+		c.level = find_group_level(m, w->group);
 		if (c.level == FAILURE_OF_NOTHING)
 			continue;
 		add_pools(&c);

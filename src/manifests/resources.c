@@ -321,26 +321,31 @@ static enum volume_scope scope_of(const struct storage_class *class)
 	return VOLUME_ANYWHERE;
 }
 
-/* The class of a claim, or NULL if it isn't known. `name`: NULL for the default class. */
-static const struct storage_class *class_named(const struct manifests *m, const char *name)
+/* The closest class for a claim of a workload, or NULL if it isn't known. */
+static const struct storage_class *class_of_claim(const struct manifests *m,
+                                                  const struct workload *w,
+                                                  const struct yaml_node *claim)
 {
+	const char *name = yaml_text(yaml_path(claim, "spec.storageClassName"));
 	const struct storage_class *found = NULL;
+	unsigned best = 0, defaults = 0;
 
 	for (const struct storage_class *c = m->classes; c; c = c->next) {
-		if (name ? strcmp(c->name, name) != 0 : !c->is_default)
+		if ((name ? strcmp(c->name, name) != 0 : !c->is_default) || !can_apply_to(m, c->file, w))
 			continue;
-		if (!name && found) /* the newest of several is the default, and their age isn't known */
-			return NULL;
-		found = c;
+		unsigned close = closeness(m, c->file, w->result.file);
+		defaults += !name;
+		found = close >= best ? c : found;
+		best = close > best ? close : best;
 	}
-	return found;
+	/* the newest of several is the default, and their age isn't known */
+	return defaults > 1 ? NULL : found;
 }
 
 void find_volume_scope(const struct manifests *m, struct workload *w)
 {
 	YAML_EACH(t, w->claims) {
-		const char *name = yaml_text(yaml_path(t, "spec.storageClassName"));
-		const struct storage_class *c = class_named(m, name);
+		const struct storage_class *c = class_of_claim(m, w, t);
 		enum volume_scope scope = c ? scope_of(c) : VOLUME_ANYWHERE;
 
 		if (scope == VOLUME_ANYWHERE || scope < w->volumes)
@@ -355,7 +360,7 @@ enum volume_scope scope_of_disks(const struct manifests *m, const struct workloa
 	enum volume_scope scope = w->volumes;
 
 	YAML_EACH(t, w->claims) {
-		const struct storage_class *c = class_named(m, yaml_text(yaml_path(t, "spec.storageClassName")));
+		const struct storage_class *c = class_of_claim(m, w, t);
 		enum volume_scope own = c ? scope_of(c) : VOLUME_IN_ZONE;
 
 		scope = own > scope ? own : scope;
@@ -583,7 +588,7 @@ static void read_storage_class(const struct resource *r)
 		.waits = yaml_is(yaml_get(r->node, "volumeBindingMode"), "WaitForFirstConsumer"),
 		.is_default = yaml_is(is_default, "true"),
 		.is_redundant = has_redundant_disks(yaml_get(r->node, "parameters")),
-		.next = r->m->classes,
+		.file = r->file, .next = r->m->classes,
 	};
 
 	if (is_skipped_patch(r) || !provisioner) /* a patch for Kustomize */
@@ -597,7 +602,7 @@ static void read_autoscaler(const struct resource *r)
 	const char *name = yaml_text(yaml_path(r->spec, "scaleTargetRef.name"));
 	struct autoscaler a = {
 		kind, name, r->space, replica_number(r, yaml_get(r->spec, "minReplicas"), 1),
-		r->m->autoscalers,
+		r->file, r->m->autoscalers,
 	};
 
 	if (kind && name && !is_skipped_patch(r))

@@ -329,14 +329,14 @@ static bool surely_differs(const struct selector *s, const struct workload *w)
 }
 
 static void report_no_match(struct manifests *m, struct workload *w, const struct selector *s,
-                            struct src_pos pos, const char *what)
+                            struct src_pos pos, const char *what, const char *mistake)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	struct diag_list *diags = m->files.at[w->result.file].diags;
 	struct diag *d;
 
 	w->result.found[FINDING_NO_MATCH] = true;
-	sb_addf(&text, "this %s matches no pod: ", what);
+	sb_addf(&text, "this %s %s: ", what, mistake);
 	sb_add_difference(&text, s, w->rules.labels, "");
 	d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, pos, "%s", sb_text(&text));
 	diag_identity(diags, d, "a %s of '%s' matches no pod", what, w->result.name);
@@ -383,7 +383,8 @@ static void check_selectors(struct manifests *m, struct pod_index *index, struct
 			                     d->too_small->pos.line == d->skew_pos.line &&
 			                     d->too_small->pos.col == d->skew_pos.col ? "maxSkew" : "minDomains");
 		if (d->kind == RULE_SPREAD && surely_differs(&d->selector, w))
-			report_no_match(m, w, &d->selector, d->pos, "spread constraint");
+			report_no_match(m, w, &d->selector, d->pos, "spread constraint",
+			                "doesn't match its own pods");
 		if (d->kind == RULE_APART && d->wrong_namespace)
 			check_namespaces(m, index, w, d);
 		/* those of an operator match by definition */
@@ -393,7 +394,7 @@ static void check_selectors(struct manifests *m, struct pod_index *index, struct
 		find_pods(index, &d->selector, w->result.space, w->result.file);
 		if (!index->matches.len &&
 		    !matches_other_pods(m, &d->selector, w->result.space, w->result.file))
-			report_no_match(m, w, &d->selector, d->pos, "anti-affinity");
+			report_no_match(m, w, &d->selector, d->pos, "anti-affinity", "matches no pod");
 	}
 }
 

@@ -189,3 +189,12 @@ bool survives_with_arbiter(struct manifests *m, const struct workload *w,
 	free(answer.pods);
 	return survives;
 }
+
+unsigned closeness(const struct manifests *m, size_t a, size_t b)
+{
+	const char *x = m->files.at[a].source->name, *y = m->files.at[b].source->name;
+	const char *x_end = strrchr(x, '/'), *y_end = strrchr(y, '/');
+	size_t x_len = x_end ? (size_t)(x_end - x) : 0, y_len = y_end ? (size_t)(y_end - y) : 0;
+
+	return a == b ? 3 : x_len == y_len && !memcmp(x, y, x_len) ? 2 : 1;
+}

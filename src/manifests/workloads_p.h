@@ -81,6 +81,7 @@ struct storage_class {
 	bool waits;                    /* for the first pod: WaitForFirstConsumer */
 	bool is_default;               /* for claims without a class */
 	bool is_redundant;             /* its disks can be used from several zones */
+	size_t file;
 	const struct storage_class *next;
 };
 
@@ -88,6 +89,7 @@ struct storage_class {
 struct autoscaler {
 	const char *kind, *name, *space;
 	uint32_t least;
+	size_t file;
 	const struct autoscaler *next;
 };
 
@@ -125,6 +127,7 @@ struct manifest_file {
 	struct diag_list *diags;
 	struct yaml_tree tree;
 	uint32_t scope; /* files of other scopes belong to other clusters: see manifests.c */
+	bool scope_has_workloads;
 	bool has_wrong_amounts; /* so that it isn't known what its pods request */
 };
 
@@ -170,7 +173,20 @@ struct manifests {
 	VEC(struct src_pos) positions;
 };
 
+/*
+ * Whether a class or an autoscaler in a file can be meant for a workload. It can't if it belongs to
+ * the workloads of another cluster.
+ */
+static inline bool can_apply_to(const struct manifests *m, size_t file, const struct workload *w)
+{
+	return !m->files.at[file].scope_has_workloads ||
+	       m->files.at[file].scope == m->files.at[w->result.file].scope;
+}
+
 /* ---- workloads.c ---- */
+
+/* 3 for the same file, 2 for files of one directory, else 1. */
+unsigned closeness(const struct manifests *m, size_t a, size_t b);
 
 #define MOST_REPLICAS 1000000u
 

@@ -1,0 +1,13 @@
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db, annotations: {}}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: db}}
+  volumeClaimTemplates: [{metadata: {name: d}, spec: {storageClassName: fast}}]
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers: [{name: c, image: etcd}]
+      topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, maxSkew: 1, labelSelector: {matchLabels: {app: db}}}]
