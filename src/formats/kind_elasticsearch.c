@@ -211,6 +211,9 @@ static void read_shards(struct reader *r)
 			report_error(r, c.where, "this shard has no 'index' or no 'shard'");
 			continue;
 		}
+		if (!t.has[SHARD_STATE] && c.node.len && !c.primary)
+			count_note(r, c.where, NOTE_INCOMPLETE,
+			           "[replica is|replicas are] listed without the column 'state', and may not be started yet");
 		uint32_t machine = add_shard_copy(r, &c);
 		if (machine != NOTHING)
 			inv_add_alias(r, machine, ip);

@@ -93,6 +93,8 @@ static int answer(const struct invocation *in, struct command_input *s)
 	const char *incomplete = !a.allowed    ? NULL :
 	                         s->incomplete ? s->incomplete :
 	                         failed.len    ? sb_text(&failed) : NULL;
+	if (s->incomplete || failed.len) /* no other domain would get a yes either */
+		a.instead.len = a.part.len = 0;
 	can_print(s->out, (enum format)in->set.format, &(struct can_report){
 		.file = s->source.name, .question = &q, .answer = &a, .now = s->now,
 		.incomplete = incomplete, .skipped = s->skipped,
