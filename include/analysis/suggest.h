@@ -169,6 +169,8 @@ void suggest_for_shard(const struct state *start, uint32_t shard, struct suggest
  * position of the list has another fragment.
  */
 void suggest_leaders(struct analysis *a, uint32_t service, struct suggestions *ret);
+/* Returns a model with the moves applied. Free it with model_free_members(), before the other. */
+struct model *model_after_moves(const struct model *before, const struct suggestions *s);
 void suggestions_release(struct suggestions *s);
 
 #endif
