@@ -161,6 +161,8 @@ void sb_add_state_command(struct strbuf *sb, const struct ui *ui);
  * move the replicas in Kafka. Adds nothing if there is no file, as in a web page.
  */
 void sb_add_way_to_fix(struct strbuf *sb, const struct ui *ui);
+/* Starts presentation mode in a new explorer, whichever key its command has. */
+void ui_begin_presentation(struct ui *ui);
 /*
  * Opens the lesson of the file, as a presentation if the lesson of `before` was one. `before` may
  * be NULL.

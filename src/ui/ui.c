@@ -105,6 +105,12 @@ void ui_open_lesson(struct ui *ui, const struct ui *before)
 	ui_prepare_frame(ui);
 }
 
+void ui_begin_presentation(struct ui *ui)
+{
+	ui_toggle(ui, VIEW_STAGE);
+	ui_prepare_frame(ui);
+}
+
 void ui_restore_selection(struct ui *ui, const struct ui *other)
 {
 	place_id old_place = ui_place_in(other, VIEW_DOMAINS), new_place;

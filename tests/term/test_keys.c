@@ -2,6 +2,7 @@
  * Tests that no byte sequence causes an action by accident, with many terminal types, even if it is
  * split between reads.
  */
+#include <limits.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -181,6 +182,28 @@ static void escape__leaves_at_once(void **state)
 	}
 }
 
+/* A lesson and --present work with the keys of config.yaml. */
+static void own_keys__work_in_lessons_and_presentations(void **state)
+{
+	(void)state;
+	char here[PATH_MAX], set[PATH_MAX + 64];
+	const char *const env[] = {set, NULL};
+
+	assert_non_null(getcwd(here, sizeof(here)));
+	snprintf(set, sizeof(set), "XDG_CONFIG_HOME=%s/tests/term/config", here);
+	struct harness *h =
+		harness_start_with(24, 80, env, (const char *const[]){program(), "lesson", "1", NULL});
+
+	assert_shows(h, "H help", terms[0], "the start of a lesson");
+	harness_send(h, "q");
+	stop(h);
+	h = harness_start_with(24, 80, env,
+	                       (const char *const[]){program(), "tests/cases/shop/input.yaml", "--present", NULL});
+	assert_shows(h, "n notes   H help", terms[0], "the start of a presentation");
+	harness_send(h, "q");
+	stop(h);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -188,6 +211,7 @@ int main(void)
 		cmocka_unit_test(no_sequence__disturbs_what_is_typed),
 		cmocka_unit_test(modified_arrows__move_by_words_while_typing),
 		cmocka_unit_test(escape__leaves_at_once),
+		cmocka_unit_test(own_keys__work_in_lessons_and_presentations),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,1 @@
+keys: {help: H, present: V}
