@@ -132,7 +132,7 @@ def play_all(jobs: list[Job], parallel: int, report: Report) -> None:
             job.played = [job.steps]
     for job in jobs:
         if job.failed or not report.explains(job.steps):
-            if report.is_late(job.steps):
+            if not job.failed and report.is_late(job.steps):
                 wait_until_idle()
                 job.played = []
             job.play().show(' (again, alone)')
