@@ -581,7 +581,7 @@ void sb_add_shared_contents(struct strbuf *sb, const struct command_input *s,
 		{NAMES, m->nscenarios, "scenarios"}, {NAMES, own.names, "systems"},
 		{NAMES, own.parameters, "parameters"}, {NAMES, true, "files"},
 		{TEXTS, *m->title && !set->title, "the title"}, {TEXTS, *m->about, "the description"},
-		{TEXTS, comments, "the comments on scenarios"}, {TEXTS, m->nlesson, "the lesson"},
+		{TEXTS, comments, "the texts of scenarios"}, {TEXTS, m->nlesson, "the lesson"},
 		{TEXTS, own.commands, "the commands of systems"},
 		{TEXTS, own.texts, "what systems say about repairs and dependencies"},
 	};

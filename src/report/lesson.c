@@ -159,7 +159,8 @@ void sb_add_expected(struct strbuf *sb, const struct state *s, const struct expe
 		else if (expected->what == EXPECT_STOP)
 			sb_addf(sb, " It needs %u, and has %u.", votes->need, votes->have);
 		else if (w.outcome.data == DATA_LOST)
-			sb_add(sb, " No other has the data.");
+			sb_add(sb, shard_semantics(m, expected->shard)->min_fragments > 1 ?
+			           " Too few fragments are left." : " No other has the data.");
 		else if (w.outcome.rpo == DURATION_NONE)
 			sb_add(sb, " It keeps running, but recent writes are lost.");
 		else

@@ -403,8 +403,12 @@ void sb_add_effect_why(struct strbuf *sb, const struct state *s, const struct ac
 	struct action actions[MOST_REPLACED + 1];
 	struct step step = {actions, 0};
 
-	sb_add(sb, effect_why(effect == EFFECT_NO_MARK && a->place == NO_PLACE ? EFFECT_NOTHING_DOWN :
-	                                                                         effect));
+	if (effect == EFFECT_NO_MARK && a->place == NO_PLACE)
+		sb_add(sb, effect_why(EFFECT_NOTHING_DOWN));
+	else if (effect == EFFECT_NO_MARK && a->verb == VERB_REPLACE)
+		sb_add(sb, "it was not killed or drained itself");
+	else
+		sb_add(sb, effect_why(effect));
 	if (a->verb != VERB_ADD || (effect != EFFECT_ABSENT && effect != EFFECT_UNHEALTHY &&
 	                            effect != EFFECT_MINORITY) || !remove_members_down(s, a, &step))
 		return;

@@ -316,7 +316,7 @@ static void contents_of_own_systems(void **state)
 	assert_contents("services: {s: {replicas: [a, b, c]}}\n"
 	                "scenarios: {one: [kill a, {do: kill b, say: a second one}]}",
 	                "the names of domains, services, shards, scenarios and files; "
-	                "also the comments on scenarios");
+	                "also the texts of scenarios");
 	assert_contents("systems: {my: {write: 2, handover: none, handover_command: ssh db1 switch}}\n"
 	                "services: {s: {system: my, replicas: [a, b, c]}}",
 	                "the names of domains, services, shards, systems and files; also the commands of systems");
