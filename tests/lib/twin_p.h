@@ -100,6 +100,7 @@ struct shard_condition {
 	set paused;           /* partial: pause; stopped until they see every member */
 	set stopped;          /* by `stop`, until a heal, a replacement or an accept */
 	set drained;          /* drained, but not killed */
+	set missed;           /* followers that were killed or unreachable when the leader was drained */
 	set rested;           /* restart: clean; were drained, and lack a dependency to start */
 	set joining;          /* learners that became voters, and wait until the others acknowledge that */
 	/* blame: stale; members that left while others lacked writes, and these others */

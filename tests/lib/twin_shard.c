@@ -1137,6 +1137,7 @@ struct judging {
 	bool was_stuck;       /* before the step, because a dependency froze it */
 	bool lost_title;      /* the leader was removed */
 	bool fallback_ended;  /* the leader that had the fallback mode in memory stopped or restarted */
+	set missed;           /* didn't get the last writes of a leader that is drained */
 	set started;          /* were down before the step, or restarted in it */
 	set stayed;           /* after_crash: rejoins; have not failed since they were in sync */
 	bool united;          /* there was no split brain before the step */
@@ -1237,7 +1238,11 @@ static duration rto_with_leader(const struct judging *h, const struct basis *set
 	}
 	if (!leader_left_in_order(h) || sem->handover == HANDOVER_NONE)
 		return sum(sem->detect, sem->elect, sem->reroute);
-	return sem->handover == HANDOVER_ANNOUNCED ? duration_add(sem->elect, sem->reroute) : 0;
+	/* the new leader waits for other members, as the old one would have */
+	set waited = waited_for(h, settled);
+	bool announced = sem->handover == HANDOVER_ANNOUNCED;
+	return sum(waited ? time_to_detect(h, waited) : 0,
+	           announced || (waited && sem->confirm == CONFIRM_CHOSEN) ? sem->elect : 0, announced ? sem->reroute : 0);
 }
 
 /* The others have known for long that they lost their quorum, so they only elect a leader. */
@@ -1749,7 +1754,7 @@ static bool leader_handed_over(struct judging *h)
 	uint32_t old = h->before.leader;
 
 	return has(h->sc.drained & h->sc.present & sight_of(h)->reach & ~h->sc.paused, old)
-	       && has(h->before.followers, h->verdict.leader);
+	       && has(h->before.followers & ~h->missed, h->verdict.leader);
 }
 
 /* Returns the in-sync replicas whose writes are lost because the shard continues without them. */
@@ -1962,6 +1967,22 @@ static void wait_to_rejoin(struct judging *h, struct shard_condition *g)
 	select_view(h, g);
 }
 
+static void note_missed_handover(const struct shard_step_input *t, struct shard_condition *g)
+{
+	const struct shard_facts *s = t->s;
+	domain_id leader = s->places[g->now.leader];
+	bool drained = s->sem->has_leader && is_down(s->m, t->w->marks, leader, DRAINED)
+	               && !is_down(s->m, t->w->marks, leader, KILLED);
+
+	if (drained && has(g->drained, g->now.leader))
+		return;
+	g->missed = 0;
+	for (uint32_t i = 0; i < s->n && drained; i++)
+		if (is_down(s->m, t->w->marks, s->places[i], KILLED) || has(g->felled, i)
+		    || !can_reach_each_other(s->m, t->w, leader, s->places[i]))
+			g->missed |= only(i) & g->now.followers;
+}
+
 void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 {
 	const struct shard_facts *s = t->s;
@@ -1970,6 +1991,8 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	struct basis then[TWIN_MAX_REPLICAS + 1];
 
 	h.found = g->now;
+	note_missed_handover(t, g);
+	h.missed = g->missed;
 	h.started = ~g->running | t->restarted;
 	wipe_followers(t, g, &h.sc);
 	unpaused = h.sc;

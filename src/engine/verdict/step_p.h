@@ -76,6 +76,7 @@ static inline bool partition_connects(const struct partition *p, uint16_t i, uin
 #define NOTE_LEFT 8u
 /* with `restart: clean`: stopped in order, and can't start because a dependency is missing */
 #define NOTE_CLEAN 16u
+#define NOTE_MISSED 32u /* was down or unreachable when the leader was drained */
 
 /* The outcome in the healthy state, which the status is compared with. */
 struct baseline {
