@@ -312,6 +312,7 @@ static void read_configured_members(struct reader *r)
 	const struct reader *own = arena_copy(&r->inv->arena, r, sizeof(*r));
 	struct text_lines lines = lines_of(r->text);
 
+	inv_lacks_states(r);
 	inv_call_at_end(r, finish_galera);
 	while (lines_next(&lines)) {
 		struct slice value = value_of_variable(&lines, "wsrep_cluster_address"),
