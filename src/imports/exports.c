@@ -262,9 +262,12 @@ static void add_placement(struct strbuf *sb, const struct inventory *inv,
 	sb_add(sb, "    survive: {data: [");
 	sb_add_yaml(sb, inv->levels.at[levels - 1].name);
 	sb_add(sb, "]}\n    replicas:\n");
-	for (unsigned i = 0; i < g->nreplicas; i++)
-		sb_addf(sb, "      - {at: x%zu-%u, role: %s}\n", levels - 1, i,
-		        role_info[inv->replicas.at[g->first + i].role].name);
+	for (unsigned i = 0; i < g->nreplicas; i++) {
+		const struct found_replica *r = &inv->replicas.at[g->first + i];
+
+		sb_addf(sb, "      - {at: x%zu-%u%s%s}\n", levels - 1, i, r->usual ? "" : ", role: ",
+		        r->usual ? "" : role_info[r->role].name);
+	}
 }
 
 /*

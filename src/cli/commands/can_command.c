@@ -90,14 +90,13 @@ static int answer(const struct invocation *in, struct command_input *s)
 	CLEANUP(sb_release) struct strbuf failed = {0};
 	if (in->set.failed_program)
 		sb_addf(&failed, "'%s' failed", in->set.failed_program);
-	const char *incomplete = !a.allowed    ? NULL :
-	                         s->incomplete ? s->incomplete :
-	                         failed.len    ? sb_text(&failed) : NULL;
-	if (s->incomplete || failed.len) /* no other domain would get a yes either */
+	const char *doubt = s->incomplete ? s->incomplete : failed.len ? sb_text(&failed) : s->unset;
+	const char *incomplete = a.allowed ? doubt : NULL;
+	if (doubt) /* no other domain would get a yes either */
 		a.instead.len = a.part.len = 0;
 	can_print(s->out, (enum format)in->set.format, &(struct can_report){
 		.file = s->source.name, .question = &q, .answer = &a, .now = s->now,
-		.incomplete = incomplete, .skipped = s->skipped,
+		.incomplete = incomplete, .lacks_parameter = doubt == s->unset, .skipped = s->skipped,
 		.several_files = s->imported.any && source_nfiles(&s->source) > 2,
 	});
 	/* asking the same command again doesn't help */
