@@ -120,7 +120,7 @@ struct room_report {
 	bool one_namespace;        /* an export has only the pods of one */
 };
 
-/* The worst answer of a level: the first one with the most pods. NULL: there is none. */
+/* The worst answer of a level: with the most pods, then the fullest nodes. NULL: none. */
 const struct room_answer *worst_room(const struct room_report *r, enum failure_level level);
 
 struct manifests;

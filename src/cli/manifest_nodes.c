@@ -3,6 +3,7 @@
 
 #include <unistd.h>
 
+#include "base/repository.h"
 #include "cli/cli_check_p.h"
 #include "cli/pipes_p.h"
 #include "report/diagnostics.h"
@@ -51,6 +52,15 @@ static bool is_below(const char *path)
 	return true;
 }
 
+/* Returns whether a file exists, and a link leads from it to the outside of a directory. */
+static bool links_outside(const char *path, const char *folder)
+{
+	CLEANUP(free_pointer) char *file = path_real(path);
+	CLEANUP(free_pointer) char *inside = path_real(*folder ? folder : "/");
+
+	return file && (!inside || !path_relative_to(file, inside));
+}
+
 /* As manifest_nodes_read, but EXIT_IO comes with `n->unread` instead of a message. */
 static int read_nodes(struct manifest_nodes *n, const struct invocation *in,
                       const struct settings_file *nearest)
@@ -65,9 +75,9 @@ static int read_nodes(struct manifest_nodes *n, const struct invocation *in,
 		return EXIT_OK;
 	if (in->set.nodes)
 		return read_nodes_file(n, in, "--nodes", nodes, nodes);
-	if (!is_below(nodes))
-		return report_argument_error("%s must name a file below its directory", option);
 	sb_addf(&n->path, "%s/%s", f->folder, nodes);
+	if (!is_below(nodes) || links_outside(sb_text(&n->path), f->folder))
+		return report_argument_error("%s must name a file below its directory", option);
 	return read_nodes_file(n, in, option, nodes, sb_text(&n->path));
 }
 

@@ -1,6 +1,7 @@
 /* room - see room_p.h */
 #include "manifests/room_p.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -931,13 +932,21 @@ void find_room(struct room_question *q, room_answer_list *ret)
 	arena_release(&s.arena);
 }
 
+static bool has_less_room(const struct room_answer *a, const struct room_answer *b)
+{
+	if (a->room != b->room)
+		return a->room > b->room;
+	if (a->pending != b->pending)
+		return a->pending > b->pending;
+	return fmax(a->used[0], a->used[1]) > fmax(b->used[0], b->used[1]);
+}
+
 const struct room_answer *worst_room(const struct room_report *r, enum failure_level level)
 {
 	const struct room_answer *worst = NULL;
 
 	ARRAY_EACH(a, r->all, r->n)
-		if (a->level == level && (!worst || a->room > worst->room ||
-		                          (a->room == worst->room && a->pending > worst->pending)))
+		if (a->level == level && (!worst || has_less_room(a, worst)))
 			worst = a;
 	return worst;
 }

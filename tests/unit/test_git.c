@@ -501,6 +501,29 @@ static void errors_in_settings__are_reported_by_all_commands(void **state)
 		"rm .faultline.yaml; mkdir .faultline.yaml; all 3 \"cannot read '.faultline.yaml'\"\n");
 }
 
+static void manifests__are_never_passed_unread(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		/* the workloads come late */
+		"{ printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata: {name: big}\\ndata:\\n'\n"
+		"  seq -f '  k%g: aaaaaaaaaaaaaaaaaaaaaaaaaaaaa' 3000; echo ---\n"
+		"  workload StatefulSet etcd 3 etcd; spread etcd; echo ---; budget etcd 2; } >e.yaml\n"
+		"run 1 check e.yaml; says FL602\n"
+		/* an old error keeps it from loading */
+		"{ workload StatefulSet etcd 3 etcd; echo ' bad: ['; } >e.yaml; commit\n"
+		"run 1 check --new-only HEAD e.yaml; says FL001\n");
+}
+
+static void a_file_of_nodes__is_no_link_to_the_outside(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"workload StatefulSet etcd 3 etcd >in/e.yaml; echo 'nodes: n.json' >in/.faultline.yaml\n"
+		"echo 'private: [' >n.json; ln -s ../n.json in/n.json\n"
+		"run 2 check in/e.yaml; says 'below its directory'\n");
+}
+
 static void a_new_manifest__has_a_section_in_markdown(void **state)
 {
 	(void)state;
@@ -535,6 +558,8 @@ int main(void)
 		cmocka_unit_test(manifests__have_their_nearest_settings),
 		cmocka_unit_test(patches_of_a_kustomization__are_skipped),
 		cmocka_unit_test(manifests__are_compared_with_their_findings),
+		cmocka_unit_test(manifests__are_never_passed_unread),
+		cmocka_unit_test(a_file_of_nodes__is_no_link_to_the_outside),
 		cmocka_unit_test(a_new_manifest__has_a_section_in_markdown),
 		cmocka_unit_test(excluded_files__are_skipped_in_hooks),
 		cmocka_unit_test(a_named_part__is_checked_with_its_placement),
