@@ -13,6 +13,7 @@ struct overload {
 	domain_id machine;       /* the busiest one */
 	struct machine_load load;
 	uint32_t others;
+	bool any_uncertain;      /* it depends on an election whether one of them carries too much */
 };
 
 struct overload_search {
@@ -38,12 +39,13 @@ static void add_machine(struct overload_search *x, const struct failure_load *f,
 			continue;
 		if (now->failed == f->failed) {
 			now->others++;
+			now->any_uncertain |= !f->machines[d].certain;
 			/* of machines that are equally busy, the first in the file counts */
 			if (f->machines[d].now < now->load.now ||
 			    (f->machines[d].now == now->load.now && d > now->machine))
 				continue;
 		} else {
-			*now = (struct overload){.failed = f->failed};
+			*now = (struct overload){.failed = f->failed, .any_uncertain = !f->machines[d].certain};
 			vec_push(&x->changed, x->first[service] + i);
 		}
 		now->machine = d;
@@ -83,7 +85,7 @@ static void report_overload(const struct check *c, const struct load_goal *goal,
 	sb_addf(&w.detail, "it carries %u %% now", load_percent(o->load.before));
 	if (o->others)
 		sb_addf(&w.detail, "; %u other%s %s carry more than %s, too", o->others,
-		        o->others > 1 ? "s" : "", o->load.certain ? "must" : "may have to",
+		        o->others > 1 ? "s" : "", o->any_uncertain ? "may have to" : "must",
 		        limited ? "the limit" : o->others > 1 ? "they can" : "it can");
 	const struct state *start = analysis_start(c->a);
 	/* `suggest --leaders` plans for the healthy state */

@@ -135,9 +135,12 @@ void sb_add_busiest(struct strbuf *sb, const struct model *m, const struct machi
 	else
 		sb_addf(sb, "%u %% before, %s %u %% now.", load_percent(busiest->before),
 		        busiest->certain ? "at least" : "perhaps", load_percent(busiest->now));
+	bool certain = true;
+	for (domain_id i = 1; i < m->ndomains; i++)
+		certain &= i == d || machines[i].certain || !has_too_much(&machines[i], 1);
 	if (others)
 		sb_addf(sb, " %u other%s %s carry more than %s can, too.", others, others > 1 ? "s" : "",
-		        busiest->certain ? "must" : "may have to", others > 1 ? "they" : "it");
+		        certain ? "must" : "may have to", others > 1 ? "they" : "it");
 }
 
 void sb_add_overload(struct strbuf *sb, const struct model *m, domain_id machine,

@@ -14,6 +14,33 @@ static inline void add_equally(struct machine_sums *sums, const domain_id *place
 		touch(sums, places[at[i]])->certain += load / n;
 }
 
+/*
+ * Returns the widest level whose domains have at most one copy of each part of the data, or 0. The
+ * machines of such a domain share no data, so none of them takes over for another one.
+ */
+static uint8_t level_with_one_copy(const struct semantics *sem)
+{
+	uint8_t level = 0;
+
+	ARRAY_EACH(limit, sem->copies.limits, sem->copies.n ? sem->copies.nlimits : 0)
+		level = limit->most == 1 ? limit->level : level;
+	return level;
+}
+
+/* Shares the load of a lost machine among those that serve the shard now, and have its data. */
+static void share_part(const struct loads *l, struct machine_sums *sums, uint32_t service,
+                       const domain_id *places, const struct servers *now, struct lost_part part)
+{
+	uint8_t level = level_with_one_copy(&l->m->services[service].sem);
+	domain_id around = level ? domain_at_level(l->m, part.machine, level) : NO_DOMAIN;
+	uint16_t at[MAX_REPLICAS], n = 0;
+
+	for (uint16_t i = 0; i < now->n && around != NO_DOMAIN; i++)
+		if (!domain_contains(l->m, around, places[now->at[i]]))
+			at[n++] = now->at[i];
+	add_equally(sums, places, n ? at : now->at, n ? n : now->n, part.load);
+}
+
 /* Adds the load of a shard to those who may lead it, or subtracts it with `sign` -1. */
 static inline void add_to_leaders(struct machine_sums *sums, const domain_id *places,
                                   const struct servers *now, double load, double sign)
@@ -344,7 +371,6 @@ static void add_parts(struct loads *l, struct machine_sums *sums, const struct s
                       double sign)
 {
 	const struct servers *before = g->first;
-	double left = 0;
 	size_t taken = 0;
 
 	l->mark++;
@@ -369,8 +395,8 @@ static void add_parts(struct loads *l, struct machine_sums *sums, const struct s
 			touch(sums, d)->certain += sign * l->lost.at[taken++].load;
 	}
 	for (; taken < l->lost.len; taken++)
-		left += l->lost.at[taken].load;
-	add_equally(sums, g->places, g->now->at, g->now->n, sign * left);
+		share_part(l, sums, g->service, g->places, g->now,
+		           (struct lost_part){l->lost.at[taken].machine, sign * l->lost.at[taken].load});
 }
 
 /* Adds the reads of machines that no longer have a copy of the shard to those that do. */
@@ -824,12 +850,17 @@ static void add_loss(struct trials *t, const struct shard_kind *k, const domain_
 		add_served_shard(t->l, &t->now, &served, 1);
 		return;
 	}
-	for (uint16_t i = 0; i < first->n && effect->moves; i++)
-		if (effect->lost >> first->at[i] & 1)
-			load += part_of(t->l, k->service, places[first->at[i]], first->n);
-	if (effect->moves && after->together)
-		add_equally(&t->now, places, after->at, after->n, load);
-	else if (effect->moves)
+	for (uint16_t i = 0; i < first->n && effect->moves; i++) {
+		if (!(effect->lost >> first->at[i] & 1))
+			continue;
+		domain_id d = places[first->at[i]];
+		struct lost_part part = {d, part_of(t->l, k->service, d, first->n)};
+
+		load += part.load;
+		if (after->together)
+			share_part(t->l, &t->now, k->service, places, after, part);
+	}
+	if (effect->moves && !after->together)
 		add_to_leaders(&t->now, places, after, load, 1);
 	served.now = after;
 	if (t->l->any_reads && after->works)
