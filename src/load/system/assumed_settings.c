@@ -137,7 +137,8 @@ static bool is_expected_value(struct loader *l, const parameter_list *params,
 		const char *pattern = premise->expect.at[i];
 		const char *text = strchr(pattern, '$') ? expanded(l, params, NULL, pattern) : pattern;
 
-		if (is_one_of(&(struct text_array){&text, 1}, p->value.text, p->unit))
+		/* a formula about replicas has no value yet, so it may be the same */
+		if (strstr(text, "$(") || is_one_of(&(struct text_array){&text, 1}, p->value.text, p->unit))
 			return true;
 	}
 	return false;
@@ -181,7 +182,7 @@ static void apply_consequence(struct loader *l, parameter_list *params, struct l
 	struct parameter *p = find_parameter(params, c->name);
 	if (!p && strcmp(c->name, other_system) != 0)
 		error_at(l, UNKNOWN_PARAMETER, by->premise->text.pos,
-		         "'else' sets '%s', which is neither a field nor a parameter", shown(l, c->name));
+		         "'else' can't set '%s': it sets parameters, and fields with a single value", shown(l, c->name));
 	else if (p && !p->is_set)
 		p->value = value;
 }
