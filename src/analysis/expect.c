@@ -89,7 +89,8 @@ void expect_after_step(const struct state *s, struct expected *all)
 	for (uint32_t i = 0; i < m->nservices; i++) {
 		const struct service *sv = &m->services[i];
 
-		if (all[i].shards && all[i].what == EXPECT_LOSS)
+		if (all[i].shards && all[i].what == EXPECT_LOSS &&
+		    state_outcome(s, all[i].shard)->data != DATA_SAFE)
 			continue;
 		all[i] = (struct expected){.last = NO_DOMAIN};
 		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
