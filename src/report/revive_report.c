@@ -55,7 +55,8 @@ static void add_revival(struct strbuf *sb, const struct model *m, const struct r
 		add_part(sb, m, &r->parts[i].action);
 	}
 	if (r->unsafe)
-		sb_add_phrase(sb, NULL, "   ({count %u|shard lost|shards lost} recent writes)", r->unsafe);
+		sb_add_phrase(sb, NULL, "   ({count %u|shard|shards} may have lost recent writes)",
+		              r->unsafe);
 	for (uint32_t i = 0; i < r->n && r->n > 1; i++) {
 		sb_add(sb, i ? ", then " : ":\n    ");
 		add_part(sb, m, &r->parts[i].action);
