@@ -235,8 +235,12 @@ void find_used_parameters(const struct system *s, const struct layer *own, param
 	mark_used_in_layer(params, own);
 	mark_used(params, s->replica_system.text);
 	mark_used(params, s->replica_level.text);
-	for (uint32_t i = 0; i < s->nrole_names; i++)
-		mark_used(params, s->role_names[i].role.text);
+	for (uint32_t i = 0, first; i < s->nrole_names; i++) {
+		/* the first one of a word hides those that are inherited */
+		for (first = 0; strcmp(s->role_names[first].word, s->role_names[i].word) != 0;)
+			first++;
+		mark_used(params, s->role_names[first].role.text);
+	}
 	VEC_EACH(p, params) {
 		p->used |= p->premise && p->premise->notherwise;
 		for (uint32_t k = 0; p->premise && k < p->premise->notherwise; k++)
