@@ -16,13 +16,13 @@ ceph:
   scenarios: 14
   steps: 41
   agree: 39
-  differences: ["If only the link between two hosts fails, some placement groups stop until up to a minute after its return. The program says that they continue.", "If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s."]
+  differences: ["If only the link between two hosts fails, some placement groups stop until up to a minute after its return. The program says that they continue.", "If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.", "If several OSDs fail at once and some return, a placement group can wait for another one. The program says that it continues.", "If an OSD returns while another one is down, a placement group can pause for up to 16 s. The program says that it continues at once."]
 ceph-ec:
   product: "Ceph 16.2.15"
   scenarios: 14
   steps: 41
   agree: 40
-  differences: ["If several OSDs fail at once and some return, a placement group can wait for another one. The program says that it continues."]
+  differences: ["If several OSDs fail at once and some return, a placement group can wait for another one. The program says that it continues.", "If only the link between two hosts fails, some placement groups stop until up to a minute after its return. The program says that they continue.", "If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.", "If an OSD returns while another one is down, a placement group can pause for up to 16 s. The program says that it continues at once."]
 elasticsearch:
   product: "OpenSearch 2.19.7"
   scenarios: 6

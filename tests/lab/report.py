@@ -168,11 +168,12 @@ class Report:
             text = file.read()
         entries = yaml.safe_load(text) or {}
         for system, row in self.rows.items():
-            # Also those that were seen in other scenarios, which were not played or recorded this time.
-            row.reasons += [known.reason for known in self.known if system in known.system.split()]
-            row.reasons = list(dict.fromkeys(row.reasons))
             entries[system] = {'product': row.product(), 'scenarios': row.scenarios, 'steps': row.steps, 'agree': row.agree,
                                'differences': row.reasons}
+        # Also the reasons of other scenarios and systems, which were not played or recorded this time.
+        for system, entry in entries.items():
+            entry['differences'] = list(dict.fromkeys(
+                entry['differences'] + [known.reason for known in self.known if system in known.system.split()]))
         with open(COMPARED, 'w') as file:
             file.writelines(line + '\n' for line in text.splitlines() if line.startswith('#'))
             for system, entry in sorted(entries.items()):
