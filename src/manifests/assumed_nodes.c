@@ -141,13 +141,13 @@ struct unknown_labels {
 	size_t n; /* more than there are in `keys` if others were left out */
 };
 
-/* A label of these nodes that is spelled almost like this one. */
-static bool is_misspelled(const struct cluster *c, const char *key)
+/* Whether a label is spelled almost like that of the zone or the hostname. */
+static bool is_misspelled(const char *key)
 {
 	struct suggestion s = suggest_for(key);
 
-	for (const struct label *l = c->nodes.at->labels; l; l = l->next)
-		suggest_offer(&s, l->key);
+	suggest_offer(&s, ZONE_LABEL);
+	suggest_offer(&s, HOST_LABEL);
 	return s.best && s.distance <= 2;
 }
 
@@ -168,7 +168,7 @@ static bool is_about_unknown(const struct cluster *c, const struct match_express
 	const struct selector one = {.first = &alone};
 
 	if (is_zone_key(e->key) ||
-	    (!label_value(c->nodes.at->labels, e->key) && is_misspelled(c, e->key)))
+	    (!label_value(c->nodes.at->labels, e->key) && is_misspelled(e->key)))
 		return false;
 	for (size_t i = 0; i < c->nodes.len; i++)
 		if (selector_matches(&one, c->nodes.at[i].labels))
@@ -202,7 +202,7 @@ void assume_labels(struct manifests *m, struct workload *w)
 	/* domains of an unknown label can be anywhere, so that these rules permit every node */
 	for (struct domain_rule *d = w->rules.domain_rules; d; d = d->next)
 		if (d->required && !label_value(m->cluster->nodes.at->labels, d->key) &&
-		    !is_misspelled(m->cluster, d->key)) {
+		    !is_misspelled(d->key)) {
 			add_key(&a, d->key);
 			d->required = false;
 		}
