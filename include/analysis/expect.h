@@ -29,8 +29,8 @@ struct expected {
 
 /*
  * Evaluates all services after the last step. To evaluate several steps together, call it after
- * each of them: a service with EXPECT_LOSS keeps it. `all` has an element for each service and must
- * be zero before the first call.
+ * each of them: a service with EXPECT_LOSS keeps it, unless its data is back. `all` has an element
+ * for each service and must be zero before the first call.
  */
 void expect_after_step(const struct state *s, struct expected *all);
 

@@ -45,6 +45,11 @@ const char *repository_commit(const char *path, struct arena *a);
  */
 const char *path_relative_to(const char *path, const char *folder);
 /*
+ * Returns whether a file exists, and a link leads from it out of `root`, which must be a real path.
+ * Messages would then quote a file of somebody else.
+ */
+bool path_leads_outside(const char *path, const char *root);
+/*
  * Removes redundant parts: "a/./b", "a//b" and "a/c/../b" become "a/b". The caller frees the
  * result.
  */

@@ -52,15 +52,6 @@ static bool is_below(const char *path)
 	return true;
 }
 
-/* Returns whether a file exists, and a link leads from it to the outside of a directory. */
-static bool links_outside(const char *path, const char *folder)
-{
-	CLEANUP(free_pointer) char *file = path_real(path);
-	CLEANUP(free_pointer) char *inside = path_real(*folder ? folder : "/");
-
-	return file && (!inside || !path_relative_to(file, inside));
-}
-
 /* As manifest_nodes_read, but EXIT_IO comes with `n->unread` instead of a message. */
 static int read_nodes(struct manifest_nodes *n, const struct invocation *in,
                       const struct settings_file *nearest)
@@ -76,7 +67,7 @@ static int read_nodes(struct manifest_nodes *n, const struct invocation *in,
 	if (in->set.nodes)
 		return read_nodes_file(n, in, "--nodes", nodes, nodes);
 	sb_addf(&n->path, "%s/%s", f->folder, nodes);
-	if (!is_below(nodes) || links_outside(sb_text(&n->path), f->folder))
+	if (!is_below(nodes) || path_leads_outside(sb_text(&n->path), f->folder))
 		return report_argument_error("%s must name a file below its directory", option);
 	return read_nodes_file(n, in, option, nodes, sb_text(&n->path));
 }
