@@ -135,7 +135,7 @@ static int answer_for_commands(const struct invocation *in,
 }
 
 /* Handles "can drain D... --connect SYSTEM". */
-static int answer_for_connection(const struct invocation *in)
+static int answer_for_connection(const struct invocation *in, double deadline)
 {
 	CLEANUP(vec_release) word_list words = {0};
 	CLEANUP(connection_release) struct connection c = {0};
@@ -156,7 +156,7 @@ static int answer_for_connection(const struct invocation *in)
 
 		status = answer_for_commands(in, &(struct import_poller_options){
 			.runs = c.runs.at, .nruns = c.runs.len, .elsewhere = c.elsewhere, .partial = true,
-			.known = known,
+			.deadline = deadline, .known = known,
 		});
 		known_members_free(known);
 	}
@@ -164,19 +164,21 @@ static int answer_for_connection(const struct invocation *in)
 }
 
 /* Handles "can drain D... -- COMMAND": imports the output of the command. */
-static int answer_for_output(const struct invocation *in)
+static int answer_for_output(const struct invocation *in, double deadline)
 {
 	CLEANUP(vec_release) word_list run = {0};
 
 	if (in->set.connect)
-		return answer_for_connection(in);
+		return answer_for_connection(in, deadline);
 	for (size_t i = in->nbefore; i < in->nwords; i++)
 		vec_push(&run, in->words[i]);
 	vec_push(&run, NULL);
 	const struct polled_variant variant = {.words = run.at, .program = *run.at};
 	const struct polled_command command = {.variants = &variant, .nvariants = 1};
 
-	return answer_for_commands(in, &(struct import_poller_options){.runs = &command, .nruns = 1});
+	return answer_for_commands(in, &(struct import_poller_options){
+		.runs = &command, .nruns = 1, .deadline = deadline,
+	});
 }
 
 static bool uses_command_output(const struct invocation *in)
@@ -193,7 +195,8 @@ static int run(const struct invocation *in)
 	bool has_answered = false;
 
 	for (unsigned attempt = 1;; attempt++) {
-		int status = uses_command_output(in) ? answer_for_output(in) : command_input_run(in);
+		int status = uses_command_output(in) ? answer_for_output(in, in->set.wait.text ? end : 0) :
+		                                       command_input_run(in);
 		double left = end - watch_now();
 
 		has_answered |= status == EXIT_FINDINGS;
