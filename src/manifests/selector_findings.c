@@ -424,6 +424,29 @@ static void report_other_namespace(struct manifests *m, struct pod_index *index,
 	              "the budget '%s' matches no pod", b->name);
 }
 
+/*
+ * Adds a note if a budget belongs to no cluster, but matches pods of one. Its limit can be meant
+ * for any of them, so it isn't checked. Returns whether there is such a workload.
+ */
+static bool report_unknown_cluster(struct manifests *m, const struct budget *b)
+{
+	if (m->files.at[b->file].scope_has_workloads)
+		return false;
+	VEC_EACH(w, &m->workloads) {
+		if (w->is_ceph_pool || strcmp(w->result.space, b->space) != 0 || b->selector.missing ||
+		    !selector_matches(&b->selector, w->rules.labels))
+			continue;
+		struct diag *d = add_budget_finding(
+			m, b, w, "FL605", SEVERITY_NOTE,
+			arena_printf(&m->arena, "the budget '%s' is not checked: the files are for several "
+			                        "clusters, and it is in none of them", b->name));
+
+		diag_hint(m->files.at[b->file].diags, d, "check it together with the files of one cluster");
+		return true;
+	}
+	return false;
+}
+
 /* A budget without pods, for the workloads of its namespace that have no other one. */
 static void check_unused_budget(struct manifests *m, struct pod_index *index,
                                 const struct budget *b, const uint32_t *covering)
@@ -431,7 +454,7 @@ static void check_unused_budget(struct manifests *m, struct pod_index *index,
 	struct workload *first = NULL;
 	CLEANUP(sb_release) struct strbuf text = {0}, name = {0};
 
-	if (!b->pos.line || has_unknown_labels(m, b->space) ||
+	if (!b->pos.line || report_unknown_cluster(m, b) || has_unknown_labels(m, b->space) ||
 	    matches_other_pods(m, &b->selector, b->space, b->file))
 		return;
 	for (size_t i = 0; i < m->workloads.len; i++) {
