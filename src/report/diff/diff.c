@@ -345,6 +345,44 @@ static void diff_find_copies(struct diff *d)
 	}
 }
 
+/* ---- shared domains: the numbers of broken shards can't be compared if shards differ ---- */
+
+/* Returns for each placement class whether it survives the failure of any one shared domain. */
+static const struct survival *survive_shared(struct diff *d, enum diff_side side)
+{
+	struct analysis *a = d->files[side].analysis;
+	uint32_t n = analysis_class_count(a);
+	struct survival *all = arena_alloc(&d->arena, (n + 1ul) * sizeof(*all));
+	struct level_goal goal;
+
+	for (uint32_t class = 0; class < n; class++) {
+		analysis_survive(a, class, survive_any(&goal, 1, LEVEL_SHARED), &all[class]);
+		d->undecided |= all[class].undecided;
+	}
+	return all;
+}
+
+static void diff_find_shared_failures(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	if (d->same_shards || (!old->nshared && !new->nshared))
+		return;
+	const struct survival *before = survive_shared(d, DIFF_OLD), *now = survive_shared(d, DIFF_NEW);
+
+	for (uint32_t g = 0; g < new->nshards; g++) {
+		if (d->shards[DIFF_NEW][g] == NO_MATCH)
+			continue;
+		uint32_t was = analysis_class_of(d->files[DIFF_OLD].analysis, d->shards[DIFF_NEW][g]);
+		uint32_t is = analysis_class_of(d->files[DIFF_NEW].analysis, g);
+
+		for (enum target t = 0; t < TARGETS; t++)
+			d->shared_senses[g] |=
+				(uint8_t)sense_of_more(before[was].holds[t], now[is].holds[t], DIFF_BETTER);
+		d->senses |= d->shared_senses[g];
+	}
+}
+
 /* ---- single failures ---- */
 
 typedef uint64_t target_counts[TARGETS];
@@ -662,6 +700,7 @@ static struct diff *diff_begin(const struct diff_file files[DIFF_SIDES])
 		d->shards[side] = make_unmatched_map(&d->arena, m->nshards);
 	}
 	d->shard_senses = arena_alloc(&d->arena, (size_t)files[DIFF_NEW].model->nshards + 1);
+	d->shared_senses = arena_alloc(&d->arena, (size_t)files[DIFF_NEW].model->nshards + 1);
 	d->copies = arena_alloc(&d->arena, ((size_t)files[DIFF_NEW].model->nshards + 1) *
 	                                       sizeof(*d->copies));
 	diff_pair_places(d);
@@ -676,6 +715,7 @@ struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
 	diff_find_moves(d);
 	diff_find_tolerances(d);
 	diff_find_copies(d);
+	diff_find_shared_failures(d);
 	diff_find_failures(d);
 	diff_find_setting_changes(d);
 	diff_find_findings(d);

@@ -35,8 +35,8 @@ static void json_service(struct json *j, const struct diff *d, uint32_t service)
 	bool changed = new || gone;
 
 	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++) {
-		weaker += ((d->shard_senses[g] | d->copies[g].sense) & DIFF_WORSE) != 0;
-		stronger += ((d->shard_senses[g] | d->copies[g].sense) & DIFF_BETTER) != 0;
+		weaker += (senses_of_shard(d, g) & DIFF_WORSE) != 0;
+		stronger += (senses_of_shard(d, g) & DIFF_BETTER) != 0;
 	}
 	VEC_EACH(c, &d->tolerances)
 		changed |= c->service == service;

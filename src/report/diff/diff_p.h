@@ -88,6 +88,8 @@ struct diff {
 	VEC(struct tolerance_change) tolerances;
 	uint8_t *shard_senses;                   /* [shard of the new file] enum diff_sense */
 	struct copies_change *copies;            /* [shard of the new file] */
+	/* [shard of the new file] WORSE: one shared domain breaks it only now; BETTER: only before */
+	uint8_t *shared_senses;
 	VEC(struct failure_change) failures;         /* those with the largest increase first */
 	VEC(struct replica_change) moves;
 	VEC(struct setting_change) goals, parameters;
@@ -106,6 +108,11 @@ static inline const struct model *diff_model(const struct diff *d, enum diff_sid
 static inline const char *name_in(const struct model *m, str_id name)
 {
 	return str_text(m->strings, name);
+}
+
+static inline unsigned senses_of_shard(const struct diff *d, uint32_t shard)
+{
+	return d->shard_senses[shard] | d->copies[shard].sense | d->shared_senses[shard];
 }
 
 /* Returns whether a change of a number is better or worse. `more` says what an increase is. */

@@ -121,12 +121,14 @@ static bool is_service_reported(const struct diff *d, uint32_t service, unsigned
 	return false;
 }
 
+enum shard_change { OF_TOLERANCE, OF_COPIES, OF_SHARED_DOMAINS };
+
 /*
- * Begins a line with the shards of a service whose tolerance, or the place of whose copies, changed
- * in this sense. Returns the first one, or NO_SHARD if there is none, or if the tolerance of the
- * service says it.
+ * Begins a line with the shards of a service that have this change in this sense. Returns the first
+ * one, or NO_SHARD if there is none, or if the tolerance of the service says it.
  */
-static uint32_t add_changed_shards(struct page *p, uint32_t service, unsigned sense, bool of_copies)
+static uint32_t add_changed_shards(struct page *p, uint32_t service, unsigned sense,
+                                   enum shard_change change)
 {
 	const struct model *m = diff_model(p->d, DIFF_NEW);
 	const struct service *s = &m->services[service];
@@ -134,7 +136,9 @@ static uint32_t add_changed_shards(struct page *p, uint32_t service, unsigned se
 	uint64_t n = 0;
 
 	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++)
-		if (of_copies ? p->d->copies[g].sense == sense : (p->d->shard_senses[g] & sense) != 0)
+		if (sense & (change == OF_TOLERANCE ? p->d->shard_senses[g] :
+		             change == OF_COPIES    ? p->d->copies[g].sense :
+		                                      p->d->shared_senses[g]))
 			first = n++ ? first : g;
 	if (!n || is_service_reported(p->d, service, sense))
 		return NO_SHARD;
@@ -146,7 +150,7 @@ static uint32_t add_changed_shards(struct page *p, uint32_t service, unsigned se
 /* Reports shards whose tolerance changed while another one determines that of the service. */
 static void print_shard_changes(struct page *p, uint32_t service, unsigned sense)
 {
-	if (add_changed_shards(p, service, sense, false) == NO_SHARD)
+	if (add_changed_shards(p, service, sense, OF_TOLERANCE) == NO_SHARD)
 		return;
 	sb_addf(&p->line, "the service %s a shard this weak",
 	        sense == DIFF_WORSE ? "already had" : "still has");
@@ -156,12 +160,21 @@ static void print_shard_changes(struct page *p, uint32_t service, unsigned sense
 /* Reports shards with all copies in one domain, unless the service has a tolerance that changed. */
 static void print_copies_changes(struct page *p, uint32_t service, unsigned sense)
 {
-	uint32_t first = add_changed_shards(p, service, sense, true);
+	uint32_t first = add_changed_shards(p, service, sense, OF_COPIES);
 
 	if (first == NO_SHARD)
 		return;
 	sb_addf(&p->line, "all copies %s in one ", sense == DIFF_WORSE ? "are" : "were");
 	sb_add_level(&p->line, diff_model(p->d, DIFF_NEW), p->d->copies[first].level);
+	add_line(p);
+}
+
+static void print_shared_changes(struct page *p, uint32_t service, unsigned sense)
+{
+	if (add_changed_shards(p, service, sense, OF_SHARED_DOMAINS) == NO_SHARD)
+		return;
+	sb_addf(&p->line, "the failure of one shared domain breaks %s than before",
+	        sense == DIFF_WORSE ? "more" : "less");
 	add_line(p);
 }
 
@@ -174,6 +187,8 @@ static void print_tolerance_changes(struct page *p, const char *title, unsigned 
 		print_shard_changes(p, s, sense);
 	for (uint32_t s = 0; s < diff_model(p->d, DIFF_NEW)->nservices; s++)
 		print_copies_changes(p, s, sense);
+	for (uint32_t s = 0; s < diff_model(p->d, DIFF_NEW)->nservices; s++)
+		print_shared_changes(p, s, sense);
 }
 
 /* ---- findings ---- */
