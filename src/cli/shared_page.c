@@ -1,4 +1,5 @@
 /* shared_page - the page of `faultline share`, with the packed placement and neutral names */
+#include <arpa/inet.h>
 #include <inttypes.h>
 
 #include "base/characters.h"
@@ -481,7 +482,18 @@ static void add_new_names(struct new_names *n)
 	add_files(n);
 }
 
-/* Finds the new name of a name, or of a path such as "dc-b/rack-1". Returns NULL if it is none. */
+static bool is_ip_address(const char *text)
+{
+	struct in6_addr address;
+
+	return inet_pton(AF_INET, text, &address) == 1 ||
+	       (strcmp(text, "::") != 0 && inet_pton(AF_INET6, text, &address) == 1);
+}
+
+/*
+ * Finds the new name of a name, of a path such as "dc-b/rack-1", or of an IP address. Returns NULL
+ * if it is none of these.
+ */
 static const char *find_new_name(const struct new_names *n, const char *text, size_t len)
 {
 	place_id p;
@@ -494,7 +506,9 @@ static const char *find_new_name(const struct new_names *n, const char *text, si
 			return place_name(n->to, p);
 	}
 	CLEANUP(free_pointer) char *folded = fold(text, &len);
-	return folded ? find_folded(n, folded, len) : NULL;
+	const char *now = folded ? find_folded(n, folded, len) : NULL;
+
+	return now || !folded || !is_ip_address(folded) ? now : "address";
 }
 
 /* ASCII, Latin, Greek, Cyrillic and Armenian. Other scripts can have words without spaces. */

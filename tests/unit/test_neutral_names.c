@@ -253,6 +253,8 @@ static void names_in_a_text(void **state)
 		{"b-\nrack-11, us/\nb-rack-1, b- rack- 1", "rack-2, rack-3, rack-1"},
 		{"b rack 11 and power", "rack-2 and shared"},
 		{"k-12.example.net, k-12 or 10.0.0.7, 12 times", "host-2, host-2 or host-2, 12 times"},
+		{"10.0.0.71:9092, [fd00::7] and 192.168.1.20.", "address:9092, [address] and address."},
+		{"version 3.5.9 at 10:30:00", "version 3.5.9 at 10:30:00"},
 		{"secret/folder/eu.yaml, folder/eu.yaml", "placement.yaml, placement.yaml"},
 		{"in secret/folder or folder", "in directory or directory"},
 		{"", ""},
