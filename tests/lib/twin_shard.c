@@ -1670,6 +1670,7 @@ static bool start_empty(struct judging *h, struct shard_condition *g)
 static void force_recovery(struct judging *h, struct shard_condition *g, const struct scene *unpaused)
 {
 	set current = g->now.write_set;
+	set voters = in_role(&g->now.config, ROLE_VOTER), standbys = in_role(&g->now.config, ROLE_STANDBY);
 
 	h->elsewhere = !h->v.r.sight.left.no_writes
 	               && twin_can_write(h->s, &h->v.r, &g->now.config, current) != ANSWER_NO;
@@ -1680,7 +1681,10 @@ static void force_recovery(struct judging *h, struct shard_condition *g, const s
 		return;
 	g->stuck = false;
 	/* without an election, the operator promotes an in-sync replica if there is one */
-	take_title(h, g, twin_elects(h->s) ? g->now.write_set : current);
+	set able = h->v.r.sight.live & in_role(&g->now.config, ROLE_VOTER);
+	set preferred = able & voters ? voters : able & standbys ? standbys : able;
+
+	take_title(h, g, twin_elects(h->s) ? preferred : current);
 }
 
 /*
