@@ -18,6 +18,12 @@
   reason: >-
     If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.
 - system: ceph ceph-ec
+  actions: [kill mon.b mon.c then kill osd.7 then heal mon.c]
+  # The other OSDs have noticed the failure already, and report it at once.
+  differs: pause
+  reason: >-
+    If an OSD has failed while most monitors were down, writes resume about 10 s after these return. The program says 30 s.
+- system: ceph ceph-ec
   sign: apart
   # The program assumes that the monitors mark all of them as down at the same time. If one is marked later, it might
   # have accepted writes until then.

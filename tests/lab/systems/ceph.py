@@ -44,7 +44,10 @@ bluestore_cache_size = 16777216
 osd_memory_target = 939524096
 osd_op_num_shards = 1
 osd_op_num_threads_per_shard = 2
+# Requests to stopped placement groups stay pending. At these limits, they would block the requests to all others.
+osd_client_message_cap = 0
 [client]
+objecter_inflight_ops = 0
 rados_mon_op_timeout = 5
 '''
 NOTICE = 60.0       # seconds after which failures have been noticed, if they ever are
@@ -56,7 +59,7 @@ class Ceph(Cluster):
     packages = ['ceph-mon', 'ceph-mgr', 'ceph-osd', 'ceph-common', 'python3-rados']
     package = 'ceph-osd'
     systems = ['ceph', 'ceph-ec']
-    parallel = 8
+    parallel = 4
     export = 'ceph'
     example = 'ceph.yaml'
     notices = 30.0
@@ -236,7 +239,7 @@ class Ceph(Cluster):
         self.apart = (self.apart or self.losses > 1) and len(self.up) < len(self.osds)
         # What the last step left also explains this one.
         both = ['apart'] * (self.apart and 'down' in self.found_words) + ['lease'] * ('lease' in seen)
-        self.explanation = seen[-1] or self.left or ' and '.join(both)
+        self.explanation = (self.left if seen[-1] == 'busy' else '') or seen[-1] or self.left or ' and '.join(both)
         self.left = seen[-1]
 
     def obstacle(self) -> str:
