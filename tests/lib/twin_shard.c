@@ -1925,6 +1925,10 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->rested = (g->drained | g->rested) & g->starting;
 	g->drained = h->sc.drained;
 	g->viewer = h->v.viewer;
+	/* if all members see the same, new ones are reached from the first one that has the data */
+	set sources = twin_candidates(h->s, &g->now, h->sc.live);
+	if (!h->s->sem->has_leader && !sights_differ(h) && sources)
+		g->viewer = first_of(sources);
 	g->lost_quorum = has_lost_quorum(h, g);
 	g->lost_title = false;
 	if (h->t->accept || h->answers.writes != ANSWER_NO)
