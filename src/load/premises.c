@@ -72,6 +72,9 @@ static enum fit fit_of(struct loader *l, uint32_t service, const struct system_p
 	const struct service *s = &l->services.at[service];
 	const struct embedded *system = builtin_of(l, s);
 
+	if (p->system.text && s->sem.system && !builtin_system(p->system.text) &&
+	    !strcmp(s->sem.system, p->system.text))
+		return FITS;
 	if (system && !is_generic(system))
 		return is_such_a_system(system, p) ? FITS : FITS_NOT;
 	return is_named_after(l, s, p->service.text) ? FITS_BY_NAME : FITS_PERHAPS;
