@@ -112,6 +112,12 @@ struct file_version {
 enum git_answer file_version_at(struct file_version *v, const char *revision,
                                 const struct source *now, struct arena *arena,
                                 struct strbuf *ret_why);
+/*
+ * Adds the YAML files that a directory had at a revision, and doesn't have now. Their paths begin
+ * with `directory`, and belong to the arena. Hidden files are left out.
+ */
+void git_list_deleted(const char *revision, const char *directory, struct arena *arena,
+                      word_list *ret);
 static inline enum load_result file_version_load(struct file_version *v)
 {
 	return load_files(&v->source, &v->imported, &v->diags, &v->model);

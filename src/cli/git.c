@@ -432,6 +432,32 @@ static bool git_find_renamed(const char *revision, const struct source *now, str
 	return choose_candidate(&candidates, &r, revision, now, a, ret);
 }
 
+/* ---- deleted files ---- */
+
+void git_list_deleted(const char *revision, const char *directory, struct arena *arena,
+                      word_list *ret)
+{
+	CLEANUP(sb_release) struct strbuf listing = {0}, why = {0};
+	const char *slash = directory[strlen(directory) - 1] == '/' ? "" : "/";
+
+	if (!git_run(&(struct git_repository){.top = directory},
+	             (const char *[]){"ls-tree", "-r", "-z", "--name-only", revision, NULL}, &listing,
+	             &why))
+		return;
+	for (size_t at = 0; at < listing.len; at += strlen(listing.text + at) + 1) {
+		const char *name = listing.text + at, *extension = extension_of(name);
+		struct stat st;
+
+		if (*name == '.' || strstr(name, "/.") ||
+		    (strcmp(extension, ".yaml") != 0 && strcmp(extension, ".yml") != 0))
+			continue;
+		const char *path = arena_printf(arena, "%s%s%s", directory, slash, name);
+
+		if (lstat(path, &st) != 0)
+			vec_push(ret, path);
+	}
+}
+
 /* ---- reading from git ---- */
 
 /* Reads included files at the same revision. Their names have the form "REV:PATH", as in git. */

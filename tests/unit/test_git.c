@@ -430,16 +430,29 @@ static void a_manifest_with_braces_in_a_text__is_no_template(void **state)
 		"done\n");
 }
 
+static void a_deleted_manifest__can_cause_new_findings(void **state)
+{
+	(void)state;
+	assert_script(MANIFESTS
+		"echo 'nodes: 3x3' >.faultline.yaml; mkdir -p k/more\n"
+		"{ workload StatefulSet etcd 2 etcd; spread etcd; } >k/e.yaml\n"
+		"echo '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: etcd}, spec: "
+		"{minReplicas: 3, maxReplicas: 3, scaleTargetRef: {kind: StatefulSet, name: etcd}}}' >k/more/h.yaml\n"
+		"commit; run 0 check k; mv k/e.yaml k/etcd.yaml; run 0 check --new-only HEAD k\n"
+		"rm -r k/more; for dir in k k/ .; do run 1 check --new-only HEAD $dir; says FL601; done\n"
+		"commit; run 0 check --new-only HEAD k\n");
+}
+
 static void a_manifest_without_nodes__belongs_to_any_cluster(void **state)
 {
 	(void)state;
 	assert_script(MANIFESTS
 		"mkdir apps pdb; { workload StatefulSet etcd 3 etcd; spread etcd; } >apps/e.yaml; budget etcd 1 >pdb/b.yaml; commit\n"
 		"budget etcd 2 >pdb/b.yaml\n"
-		"for folder in apps pdb; do for files in 'apps/e.yaml pdb/b.yaml' 'pdb/b.yaml apps/e.yaml'; do\n"
-		"	echo 'nodes: 3x4' >$folder/.faultline.yaml\n"
+		"for dir in apps pdb; do for files in 'apps/e.yaml pdb/b.yaml' 'pdb/b.yaml apps/e.yaml'; do\n"
+		"	echo 'nodes: 3x4' >$dir/.faultline.yaml\n"
 		"	run 1 check $files; says FL602; says '^1 error in 2 files'; run 1 check --new-only HEAD $files\n"
-		"	run 0 import $files; says node-1-4; rm $folder/.faultline.yaml\n"
+		"	run 0 import $files; says node-1-4; rm $dir/.faultline.yaml\n"
 		"done; done\n"
 		"echo 'nodes: 3x4' >apps/.faultline.yaml; commit; run 0 check --new-only HEAD apps/e.yaml pdb/b.yaml\n"
 		"echo 'nodes: 3x3' >pdb/.faultline.yaml; run 0 check apps pdb; says 'checked separately'\n"
@@ -566,6 +579,7 @@ int main(void)
 		cmocka_unit_test(exports__have_only_new_findings),
 		cmocka_unit_test(a_missing_file_of_nodes__is_reported_once),
 		cmocka_unit_test(a_manifest_with_braces_in_a_text__is_no_template),
+		cmocka_unit_test(a_deleted_manifest__can_cause_new_findings),
 		cmocka_unit_test(a_manifest_without_nodes__belongs_to_any_cluster),
 		cmocka_unit_test(a_complete_workload_in_a_patch__is_checked_if_it_is_named),
 		cmocka_unit_test(a_lack_of_room__is_new_if_it_was_undecided),
