@@ -913,6 +913,13 @@ bool twin_fills_others(const struct shard_facts *s, const struct basis *b, set l
 	       && s->sem->empty != EMPTY_QUORUM && twin_has_enough_voters(s, &b->config, live & b->write_set);
 }
 
+/* If only an operator replaces the leader, nobody fills the others while it is down. */
+static bool fills_now(const struct shard_facts *s, const struct basis *b, set live)
+{
+	return twin_fills_others(s, b, live)
+	       && (!s->sem->has_leader || s->sem->failover != FAILOVER_OPERATOR || has(live, b->leader));
+}
+
 /* Returns the replicas that were in sync before the step, those drained in it included. */
 static set last_in_sync(const struct shard_facts *s, const struct shard_condition *g)
 {
@@ -951,7 +958,7 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 	struct scene then = *sc;
 	struct view seen;
 	bool leads = s->sem->empty == EMPTY_VOTES || (s->sem->restart == RESTART_CLEAN && last_set_is_replaced(s, g, sc));
-	bool counts = leads || !waits_for_data(s->sem) || twin_fills_others(s, &g->now, v->r.sight.live);
+	bool counts = leads || !waits_for_data(s->sem) || fills_now(s, &g->now, v->r.sight.live);
 
 	if (!counts || twin_keeps_members(s, &v->r.sight.left) || g->nrivals || !blank || v->r.stuck
 	    || twin_can_write(s, &v->r, &g->now.config, g->now.write_set) != ANSWER_NO)
@@ -1096,7 +1103,7 @@ static void fill_without_writes(const struct shard_facts *s, struct basis *b, co
 	set current;
 
 	if (is_frozen(s, sight) || s->sem->keeps_gaps || twin_keeps_members(s, &sight->left)
-	    || !twin_fills_others(s, b, sight->live))
+	    || !fills_now(s, b, sight->live))
 		return;
 	b->filled = (sc->fillable | sc->joining) & sight->reach;
 	current = (sight->live | b->filled) & members_with(&b->config, ACKNOWLEDGES) & twin_electorate(s, &b->config);

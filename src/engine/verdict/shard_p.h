@@ -292,6 +292,12 @@ enum answer evaluate_reads(const struct vote_scope *scope, const struct criteria
 /* Returns whether the replicas that are up have the votes for writes, without acknowledgments. */
 bool has_votes(const struct vote_scope *scope, const struct criteria *criteria);
 
+/* Returns whether the leader is down, and only an operator replaces it. */
+static inline bool waits_for_new_leader(const struct shard_class *k, const uint8_t *faults,
+                                        uint16_t leader)
+{
+	return k->sem->has_leader && k->sem->failover == FAILOVER_OPERATOR && !is_live(faults, leader);
+}
 /* Returns whether a dependency prevents changes of the leader. Has no effect without a leader. */
 static inline bool is_frozen(const struct shard_class *k, uint8_t limits)
 {
