@@ -167,6 +167,12 @@ void why_data(struct strbuf *sb, const struct shard_why *w)
 		sb_add(sb, "recent writes on all but one side of the partition will be discarded");
 		return;
 	}
+	/* the only member that had them was removed, for example */
+	if (w->step_data != data && w->final_data == data && data == DATA_RECENT_LOST &&
+	    w->outcome.writes == ANSWER_NO) {
+		sb_add(sb, "recent writes are permanently lost");
+		return;
+	}
 	if (w->step_data != data) {
 		sb_add(sb, w->final_data == data ? data_words[data].final : data_words[data].remembered);
 		return;

@@ -203,7 +203,7 @@ static int delete_session(const struct invocation *in, struct journal *j)
 	bool found;
 
 	if (!parse_id(in->set.remove, &id))
-		return report_usage_error("--delete takes an exploration's number, not '%s'",
+		return report_usage_error("--delete takes the number of a session, not '%s'",
 		                          in->set.remove);
 	if (!journal_delete(j, id, &found))
 		return report_journal_error(j);
