@@ -21,7 +21,7 @@ notes:
   - ceph osd ok-to-stop checks the current placement groups. Use faultline for failure domains that are not in the CRUSH map.
   - A failed OSD is marked down after 20 to 30 s if OSDs on two other hosts report it. If fewer hosts are left, or the whole cluster loses power, the monitors wait for mon_osd_report_timeout, 15 min (reporters too-few).
   - Without a majority of monitors, clients that have a cluster map continue until an OSD fails. The placement groups of that OSD then serve neither writes nor reads.
-  - Requests to a stopped placement group wait without a time limit. A client with 1024 of them (objecter_inflight_ops) can't use the other placement groups either. The program reports each placement group by itself.
+  - Requests to a stopped placement group wait without a time limit. A client with 1024 of them, or 100 MB (objecter_inflight_ops, objecter_inflight_op_bytes), can't use the other placement groups either. The program reports each placement group by itself.
 assumes:
   - {text: a majority of monitors, service: monitors, system: raft, mode: freeze}
   - {text: "a copy on each of the $(replicas) machines; Ceph usually keeps 3 (replication_factor)", copies: 3}

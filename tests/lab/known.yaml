@@ -18,11 +18,13 @@
   reason: >-
     If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.
 - system: ceph ceph-ec
-  actions: [kill mon.b mon.c then kill osd.7 then heal mon.c]
-  # The other OSDs have noticed the failure already, and report it at once.
+  actions:
+    - kill mon.b mon.c then kill osd.7 then heal mon.c
+    - kill h1 h3 h4 then heal h1
+  # The program counts the time to detect a failure again, although it was noticed in an earlier step.
   differs: pause
   reason: >-
-    If an OSD has failed while most monitors were down, writes resume about 10 s after these return. The program says 30 s.
+    A stopped placement group resumes 3 to 10 s after its OSDs or the monitors return. The program can say up to 32 s.
 - system: ceph ceph-ec
   sign: apart
   # The program assumes that the monitors mark all of them as down at the same time. If one is marked later, it might

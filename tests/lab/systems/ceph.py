@@ -48,6 +48,7 @@ osd_op_num_threads_per_shard = 2
 osd_client_message_cap = 0
 [client]
 objecter_inflight_ops = 0
+objecter_inflight_op_bytes = 0
 rados_mon_op_timeout = 5
 '''
 NOTICE = 60.0       # seconds after which failures have been noticed, if they ever are
