@@ -280,12 +280,13 @@ bool twin_keeps_leader(const struct search *f, uint32_t i)
 	       || (has(leader->meets, i) && !leader->left.no_writes && leader->domains >= f->sc->from[i].domains);
 }
 
-/* A standby doesn't take over if it meets the leader at their coordinator. */
+/* A standby, or any member without fencing and votes, doesn't take over if it meets the leader at their coordinator. */
 bool twin_shares_coordinator(const struct search *f, uint32_t i)
 {
 	const struct sight *leader = &f->sc->from[f->b->leader];
+	bool promoted = has(in_role(&f->b->config, ROLE_STANDBY), i) || (f->s->sem->fencing == FENCING_NONE && !twin_elects(f->s));
 
-	return f->s->sem->has_leader && has_coordinator(f->s) && has(in_role(&f->b->config, ROLE_STANDBY), i)
+	return f->s->sem->has_leader && has_coordinator(f->s) && promoted
 	       && has(f->sc->live, f->b->leader) && !leader->left.frozen && has(leader->meets, i)
 	       && !has(f->sc->from[i].reach, f->b->leader);
 }

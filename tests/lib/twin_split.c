@@ -129,12 +129,12 @@ static void add_splinters(const struct search *f, struct parties *ps, set others
 		struct party p;
 
 		if (!has(f->sc->live, i) || has(live_members_seen_by_all(f, ps), i) || twin_keeps_leader(f, i)
-		    || !side_writes(f, i, &p))
+		    || twin_shares_coordinator(f, i) || !side_writes(f, i, &p))
 			continue;
 		if (candidate ? disjoint_from_all(f, ps, &p)
 		              : f->s->sem->has_leader && f->b->config.roles[i] == ROLE_STANDBY && !has(others, i)
 		                    && p.verdict.config.roles[i] == ROLE_VOTER && has(f->sc->live, leader)
-		                    && !has(live_members_seen_by(f, i), leader) && !twin_shares_coordinator(f, i))
+		                    && !has(live_members_seen_by(f, i), leader))
 			ps->at[ps->n++] = p;
 	}
 }

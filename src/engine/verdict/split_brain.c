@@ -138,11 +138,17 @@ static bool members_keep_leader(struct eval *ev, const struct evaluated_side *si
 	return has_dependencies(ev, side->leader) && has_votes(&scope, &criteria);
 }
 
-/* Returns whether a standby meets the leader, which is up, at their coordinator. */
+/*
+ * Returns whether a member that only the coordinator promotes meets the leader there, which is up.
+ * That is a standby, or any member if neither votes nor fencing decide who leads.
+ */
 static bool shares_coordinator(const struct eval *ev, const struct evaluated_side *side, uint16_t i)
 {
-	return ev->class->sem->has_leader && ev->class->can_freeze && ev->partition &&
-	       member_role(side->members[i]) == ROLE_STANDBY &&
+	const struct semantics *sem = ev->class->sem;
+	bool is_promoted = member_role(side->members[i]) == ROLE_STANDBY ||
+	                   (sem->fencing == FENCING_NONE && !semantics_elect_leader(sem));
+
+	return sem->has_leader && ev->class->can_freeze && ev->partition && is_promoted &&
 	       is_live(ev->faults_real, side->leader) && reaches_coordinator(ev, side->leader) &&
 	       separation(ev->partition, i, side->leader) == MEET_ELSEWHERE;
 }
@@ -397,15 +403,12 @@ static bool belongs_to_other(const struct eval *ev, const struct evaluated_side 
 	return false;
 }
 
-/*
- * Returns whether a standby takes over because it can't reach the leader, which is up. It doesn't
- * if both reach the same coordinator.
- */
+/* Returns whether a standby takes over because it can't reach the leader, which is up. */
 static bool may_take_over(const struct eval *ev, const struct evaluated_side *side, uint16_t i)
 {
 	return ev->class->sem->has_leader && member_role(side->members[i]) == ROLE_STANDBY &&
 	       is_live(ev->faults_real, side->leader) && !reaches(ev, i, side->leader) &&
-	       !shares_coordinator(ev, side, i) && !belongs_to_other(ev, side, i);
+	       !belongs_to_other(ev, side, i);
 }
 
 /* Returns how replica i can write independently: by its own quorum, or by taking over. */
@@ -414,7 +417,8 @@ static enum write_path can_write_independently(struct eval *ev, uint16_t i,
 {
 	bool candidate = is_candidate(ev, side->members, i);
 
-	if ((!candidate && !may_take_over(ev, side, i)) || coordinator_keeps(ev, side->leader, i))
+	if ((!candidate && !may_take_over(ev, side, i)) || coordinator_keeps(ev, side->leader, i) ||
+	    shares_coordinator(ev, side, i))
 		return CANT_WRITE;
 	enum write_path means = can_write_from(ev, i, side, members, true);
 	if (!means && try_fallback(ev, side))
