@@ -171,6 +171,28 @@ static void report_unused_setting(struct exports *e, const struct assumed_settin
 		diag_hint(&e->diags, d, "set '%s' in a placement file", a->set_by ? a->set_by : a->names[0]);
 }
 
+/* Warns if an output has another value than the export of the shards, whose value is used. */
+static void compare_with_export(struct exports *e, const struct model *m, uint32_t service,
+                                const struct assumed_setting *a)
+{
+	VEC_EACH(setting, &e->settings) {
+		const struct source *output = *setting;
+		CLEANUP(sb_release) struct strbuf expected = {0};
+		struct setting_in_output is;
+
+		if (find_setting_in_output(output->text, output->len, m, service, a, &is) != SETTING_DIFFERS)
+			continue;
+		const struct src_pos pos = {is.line, is.col, pos_width(strlen(a->names[0])), output->file};
+
+		sb_add_expected_setting(&expected, a->expect[0]);
+		diag_hint(&e->diags,
+		          diag_add(&e->diags, "FL096", SEVERITY_WARNING, pos,
+		                   "'%s' is %s, but results are those for %s, as in the export", a->names[0],
+		                   *is.value ? is.value : "empty", sb_text(&expected)),
+		          "run the commands again, so that all outputs are from the same time");
+	}
+}
+
 static void take_setting(struct exports *e, struct found_service *s, const struct model *m,
                          uint32_t service, const struct assumed_setting *a)
 {
@@ -211,7 +233,9 @@ static void take_settings(struct exports *e)
 		for (uint32_t i = 0; i < sv->nassumes && s->system; i++) {
 			const struct assumed_setting *a = sv->assumes[i].setting;
 
-			if (a && !a->pos.line && !a->ignored)
+			if (a && !a->ignored && a->pos.line)
+				compare_with_export(e, m, v, a);
+			else if (a && !a->ignored)
 				take_setting(e, s, m, v, a);
 		}
 	}
