@@ -440,7 +440,9 @@ static void a_deleted_manifest__can_cause_new_findings(void **state)
 		"{minReplicas: 3, maxReplicas: 3, scaleTargetRef: {kind: StatefulSet, name: etcd}}}' >k/more/h.yaml\n"
 		"commit; run 0 check k; mv k/e.yaml k/etcd.yaml; run 0 check --new-only HEAD k\n"
 		"rm -r k/more; for dir in k k/ .; do run 1 check --new-only HEAD $dir; says FL601; done\n"
-		"commit; run 0 check --new-only HEAD k\n");
+		"budget etcd 2 >k/b.yaml; commit; run 0 check --new-only HEAD k\n"
+		"{ echo ---; cat k/b.yaml; } >>k/etcd.yaml; rm k/b.yaml; run 1 check k; says FL602\n"
+		"run 0 check --new-only HEAD k\n");
 }
 
 static void a_manifest_without_nodes__belongs_to_any_cluster(void **state)
