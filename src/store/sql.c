@@ -216,7 +216,12 @@ static void run_plain_printf(sqlite3_context *out, struct sql *db, int n, sqlite
 	for (int i = 0; i < n; i++)
 		sqlite3_bind_value(st, i + 1, arguments[i]);
 	int status = st ? sqlite3_step(st) : SQLITE_NOMEM;
-	if (status == SQLITE_ROW)
+	/* it returns NULL if the text is too long. Otherwise, there was nothing to print */
+	bool too_long = status == SQLITE_ROW && n > 1 && sqlite3_column_type(st, 0) == SQLITE_NULL &&
+	                *sqlite3_value_text(arguments[0]);
+	if (too_long)
+		sqlite3_result_error_toobig(out);
+	else if (status == SQLITE_ROW)
 		sqlite3_result_value(out, sqlite3_column_value(st, 0));
 	else
 		sqlite3_result_error_code(out, status);

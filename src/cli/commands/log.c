@@ -223,7 +223,7 @@ static int check_arguments(const struct invocation *in)
 		return report_usage_error("log takes at most one session id or name");
 	if (about_one && !in->nwords)
 		return report_usage_error(
-			"--source and --export are about one exploration: give its number");
+			"--source and --export are about one session: give its number");
 	if (forgets && (in->nwords || about_one || (in->set.remove && in->set.prune)))
 		return report_usage_error("--delete and --prune can't be combined with other options");
 	return EXIT_OK;
