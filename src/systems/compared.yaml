@@ -13,16 +13,16 @@ cassandra:
   differences: ["With ANY, a node without a copy accepts writes while all copies are down, and sends them later. The program treats ANY as ONE, and says that writes stop.", "A write with ANY can be missing while the node that keeps it for the copies can't send it, and is lost if that node fails before it has written it to disk. The program treats ANY as ONE, and says that nothing is lost if that node has no copy.", "With expired hints, the writes that a node accepts alone while the others start stay only on that node. The program says that the others have them, unless clients write with ONE.", "If both copies of the keyspace system_traces are lost, as with its default of two, their nodes can't be replaced. The program says that they are, because it doesn't know the keyspaces of Cassandra itself.", "If all nodes crash, a write that only one of them had acknowledged can be missing on the others when all are back. Reads with ONE or LOCAL_ONE may then lack it until a repair. With commitlog_sync batch, the program says that nothing is lost."]
 ceph:
   product: "Ceph 16.2.15"
-  scenarios: 14
-  steps: 41
-  agree: 39
-  differences: ["If only the link between two hosts fails, some placement groups stop until up to a minute after its return. The program says that they continue.", "If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.", "If several OSDs fail at once and some return, a placement group can wait for another one. The program says that it continues.", "If an OSD returns while another one is down, a placement group can pause for up to 16 s. The program says that it continues at once."]
+  scenarios: 21
+  steps: 67
+  agree: 58
+  differences: ["A stopped placement group resumes 3 to 10 s after its OSDs or the monitors return. The program can say up to 32 s.", "If only the link between two hosts fails, some placement groups stop until up to a minute after its return. The program says that they continue.", "If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.", "If several OSDs fail at once and some return, a placement group can wait for another one. The program says that it continues.", "If an OSD returns while another one is down, a placement group can pause for up to 16 s. The program says that it continues at once.", "If the last OSD of a placement group is isolated, the monitors mark it as down, and their clients stop using it. With min_size 1, the program says that the placement group continues on the side of this OSD."]
 ceph-ec:
   product: "Ceph 16.2.15"
-  scenarios: 14
-  steps: 41
-  agree: 40
-  differences: ["If several OSDs fail at once and some return, a placement group can wait for another one. The program says that it continues.", "If only the link between two hosts fails, some placement groups stop until up to a minute after its return. The program says that they continue.", "If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.", "If an OSD returns while another one is down, a placement group can pause for up to 16 s. The program says that it continues at once."]
+  scenarios: 21
+  steps: 67
+  agree: 65
+  differences: ["A stopped placement group resumes 3 to 10 s after its OSDs or the monitors return. The program can say up to 32 s.", "If only the link between two hosts fails, some placement groups stop until up to a minute after its return. The program says that they continue.", "If all hosts fail and one returns, a pool with two copies can wait for 15 min. The program says at most 32 s.", "If several OSDs fail at once and some return, a placement group can wait for another one. The program says that it continues.", "If an OSD returns while another one is down, a placement group can pause for up to 16 s. The program says that it continues at once."]
 elasticsearch:
   product: "OpenSearch 2.19.7"
   scenarios: 6

@@ -123,6 +123,10 @@ class Cluster:
         """Whether all members that are up have caught up. A step lasts until then."""
         return True
 
+    def is_whole(self) -> bool:
+        """Whether the cluster has recovered after all members are back, so that another one may fail."""
+        return self.settled()
+
     def time_to_start(self, members: list[str]) -> float:
         """The seconds that members needed to start, if they did in this step."""
         return self.starting

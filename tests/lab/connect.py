@@ -212,7 +212,7 @@ def read(placement: Placement, logs: str) -> None:
     explorer = operator.watch()
 
     def settled() -> None:
-        must(cluster.settled())
+        must(cluster.is_whole())
 
     try:
         while '? help' not in explorer.screen():

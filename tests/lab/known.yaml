@@ -25,6 +25,13 @@
   differs: pause
   reason: >-
     A stopped placement group resumes 3 to 10 s after its OSDs or the monitors return. The program can say up to 32 s.
+- system: ceph
+  sign: isolated
+  # The program counts a shard as working if it works on any side. The lab's client follows the map of the monitors.
+  differs: writes reads
+  reason: >-
+    If the last OSD of a placement group is isolated, the monitors mark it as down, and their clients stop using it. With
+    min_size 1, the program says that the placement group continues on the side of this OSD.
 - system: ceph ceph-ec
   sign: apart
   # The program assumes that the monitors mark all of them as down at the same time. If one is marked later, it might

@@ -255,7 +255,9 @@ class Ceph(Cluster):
             return 'link'           # some can't reach each other, but all reach the monitors
         if 'wait' in self.found_words:
             return 'lease'          # a failed OSD may still serve reads
-        return 'busy' if self.found_words & BUSY else ''
+        if not self.found_words & BUSY:
+            return ''
+        return 'isolated' if any(self.machines[osd].is_on for osd in set(self.osds) - on) else 'busy'
 
     def connected(self, *members: str) -> bool:
         machines = [self.machines[member] for member in members]
@@ -271,6 +273,9 @@ class Ceph(Cluster):
 
     def contacts(self) -> list[str]:
         return []                   # they are in its configuration
+
+    def is_whole(self) -> bool:
+        return all(state == 'active+clean' for state in self.states())
 
     def members_to_kill(self) -> list[str]:
         return self.osds
