@@ -103,6 +103,8 @@ static bool add_side_by_hand(const struct search *f, const struct basis *before,
 		struct rules by_hand = {q, r.sight, false, false, r.followers};
 		struct party p = {i, true, q, *before, *before};
 
+		/* those without a vote that a side reaches stay with it */
+		by_hand.sight.live &= ~(live_members_seen_by_all(f, ps) & ~members_with(&before->config, VOTES));
 		if (!has(copies, i) || !twin_fill_seats(f->s, &p.verdict.config, &by_hand)
 		    || twin_can_write_promoted(f->s, &by_hand, &p.verdict.config) == ANSWER_NO || !disjoint_from_all(f, ps, &p))
 			continue;

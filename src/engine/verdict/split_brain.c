@@ -517,8 +517,13 @@ static bool promote_elsewhere(struct eval *ev)
 			continue;
 		memcpy(members, ev->config.members, ev->class->n);
 		view_from(ev, i);
+		/* standbys and learners that still follow a leader aren't promoted */
+		uint8_t faults[MAX_REPLICAS];
+		for (uint16_t k = 0; k < ev->class->n; k++)
+			faults[k] = !member_info(members[k])->votes && reached_by_a_side(ev, k) ? GONE_DOWN :
+			                                                                         ev->faults[k];
 		struct vote_scope scope = {ev->class, ev->quorum_levels, members};
-		struct criteria criteria = {side.quorums, ev->faults, ev->limits, false};
+		struct criteria criteria = {side.quorums, faults, ev->limits, false};
 		struct evaluated_side then = {
 			.members = members, .quorums = side.quorums, .viewpoint = i};
 		if (!recover_members(&scope, &criteria, members) || !has_disjoint_quorum(ev, then))
