@@ -582,7 +582,10 @@ static void apply_autoscaler(const struct manifests *m, struct workload *w)
 	if (!found)
 		return;
 	w->may_have_one_pod = found->least == 1;
-	r->replicas = found->least > 1 ? found->least : r->replicas;
+	if (found->least > 1) {
+		r->replicas = found->least;
+		w->count_key = "the autoscaler's minReplicas";
+	}
 }
 
 void manifests_check(struct manifests *m)

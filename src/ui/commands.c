@@ -765,7 +765,7 @@ static void open_file(struct ui *ui, const char *name)
 static void set_filter(struct ui *ui, const char *text)
 {
 	shards_set_filter(ui, text);
-	ui_focus(ui, VIEW_SHARDS);
+	run_panel(ui, VIEW_SHARDS);
 }
 
 /*

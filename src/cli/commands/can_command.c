@@ -155,8 +155,9 @@ static int answer_for_connection(const struct invocation *in, double deadline)
 		struct known_members *known = known_members_new(&in->set, c.cluster, &why);
 
 		status = answer_for_commands(in, &(struct import_poller_options){
-			.runs = c.runs.at, .nruns = c.runs.len, .elsewhere = c.elsewhere, .partial = true,
-			.deadline = deadline, .known = known,
+			.runs = c.runs.at, .nruns = c.runs.len, .partial = true, .deadline = deadline,
+			.elsewhere = "Run 'faultline can' where it is, or name a command after '--'",
+			.known = known,
 		});
 		known_members_free(known);
 	}
