@@ -82,6 +82,13 @@ static void set_system(struct workload *w, const char *system, enum member_need 
 	w->labels_are_known = false;
 }
 
+/* `spec` is that of a pod, or a mapping whose `resources` are for each pod. */
+static void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec)
+{
+	if (r->m->cluster->has_amounts)
+		w->rules.requests = w->requests = requests_of(r->m, r->file, spec);
+}
+
 /* A rule that the operator adds: pods prefer, or must have, different domains. */
 static void keep_apart(const struct resource *r, struct workload *w, const char *key, bool required,
                        struct src_pos pos)
@@ -393,6 +400,7 @@ static void read_kafka_pool(const struct resource *r)
 	w->rules.labels = with_labels(r, roles, kafka_labels(r, own->value, r->name, template));
 	read_pod_rules(&r->m->arena, yaml_get(template, "pod"), &w->rules);
 	add_racks(r, w, kafka_spec);
+	set_requests(r, w, r->spec);
 	set_system(w, controls ? "kraft" : "kafka", controls ? NEEDS_MAJORITY : NEEDS_DATA,
 	           own_template || !common ? "spec.template.pod" :
 	                                     "a copy of the Kafka resource's template in spec.template.pod");
@@ -421,6 +429,7 @@ static void read_kafka_part(const struct resource *r, const char *part, const ch
 	w->selector = selector_of(r, "strimzi.io/name", name);
 	read_pod_rules(&r->m->arena, yaml_get(template, "pod"), &w->rules);
 	add_racks(r, w, spec);
+	set_requests(r, w, spec);
 	set_system(w, system, need, arena_printf(&r->m->arena, "spec.%s.template.pod", part));
 }
 
@@ -542,6 +551,7 @@ static void read_postgres(const struct resource *r)
 		keep_apart(r, w, yaml_text(key) ? key->text : HOST_LABEL,
 		           yaml_is(yaml_get(affinity, "podAntiAffinityType"), "required"),
 		           affinity ? affinity->pos : w->pos);
+	set_requests(r, w, r->spec);
 	set_system(w, "cloudnative-pg", NEEDS_ONE, "spec");
 	if (!yaml_is(yaml_get(r->spec, "enablePDB"), "false"))
 		add_operator_budget(r, selector_of(r, "cnpg.io/cluster", r->name), NULL, "1");
@@ -564,6 +574,7 @@ static void read_aenix_etcd(const struct resource *r)
 		with_labels(r, pairs, read_labels(a, yaml_path(template, "metadata.labels"), NULL));
 	w->selector = selector_for(r, pairs, 3);
 	read_pod_rules(a, yaml_get(template, "spec"), &w->rules);
+	set_requests(r, w, yaml_get(template, "spec"));
 	set_system(w, "etcd", NEEDS_MAJORITY, "spec.podTemplate.spec");
 	if (yaml_get(budget, "minAvailable") || yaml_get(budget, "maxUnavailable"))
 		add_written_budget(r, selector_of(r, "app.kubernetes.io/instance", r->name), budget);
@@ -643,6 +654,7 @@ static void read_elastic_set(const struct resource *r, const struct yaml_node *s
 	read_pod_rules(&r->m->arena, yaml_get(template, "spec"), &w->rules);
 	if (!yaml_path(template, "spec.affinity"))
 		keep_apart(r, w, HOST_LABEL, false, set->pos);
+	set_requests(r, w, yaml_get(template, "spec"));
 	set_system(w, "elasticsearch", masters ? NEEDS_MAJORITY : has_data ? NEEDS_DATA : NEEDS_ONE,
 	           "podTemplate.spec of the node set");
 	w->count_key = "count";
@@ -708,6 +720,7 @@ static void read_cassandra(const struct resource *r)
 		if (!yaml_is(yaml_text(soft) ? soft : all_soft, "true"))
 			keep_apart(r, w, HOST_LABEL, true, c->pos);
 		tie_racks(r, w, racks ? racks : yaml_path(r->spec, "cassandra.racks"));
+		set_requests(r, w, yaml_get(c, "resources") ? c : yaml_get(r->spec, "cassandra"));
 		set_system(w, "cassandra", NEEDS_DATA, NULL);
 	}
 }
@@ -742,6 +755,7 @@ static void read_rabbitmq(const struct resource *r)
 			d->selector = w->selector;
 			d->own = COUNTS_ALL_PODS;
 		}
+	set_requests(r, w, r->spec);
 	set_system(w, "rabbitmq-quorum", NEEDS_DATA, "spec.override.statefulSet.spec.template.spec");
 }
 
@@ -787,6 +801,7 @@ static void read_cockroach(const struct resource *r)
 		with_labels(r, pairs, read_labels(a, yaml_get(r->spec, "additionalLabels"), NULL));
 	w->selector = selector_for(r, pairs, 3);
 	read_pod_rules(a, r->spec, &w->rules);
+	set_requests(r, w, r->spec);
 	set_system(w, "cockroachdb", NEEDS_DATA, "spec");
 	report_disabled_rules(r);
 	if (yaml_text(least))
