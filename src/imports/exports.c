@@ -180,7 +180,8 @@ static void compare_with_export(struct exports *e, const struct model *m, uint32
 		CLEANUP(sb_release) struct strbuf expected = {0};
 		struct setting_in_output is;
 
-		if (find_setting_in_output(output->text, output->len, m, service, a, &is) != SETTING_DIFFERS)
+		if (find_setting_in_output(output->text, output->len, m, service, a, &is) !=
+		    SETTING_DIFFERS)
 			continue;
 		const struct src_pos pos = {is.line, is.col, pos_width(strlen(a->names[0])), output->file};
 

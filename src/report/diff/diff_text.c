@@ -121,14 +121,14 @@ static bool is_service_reported(const struct diff *d, uint32_t service, unsigned
 	return false;
 }
 
-enum shard_change { OF_TOLERANCE, OF_COPIES, OF_SHARED_DOMAINS };
+enum kind_of_change { OF_TOLERANCE, OF_COPIES, OF_SHARED_DOMAINS };
 
 /*
  * Begins a line with the shards of a service that have this change in this sense. Returns the first
  * one, or NO_SHARD if there is none, or if the tolerance of the service says it.
  */
 static uint32_t add_changed_shards(struct page *p, uint32_t service, unsigned sense,
-                                   enum shard_change change)
+                                   enum kind_of_change change)
 {
 	const struct model *m = diff_model(p->d, DIFF_NEW);
 	const struct service *s = &m->services[service];
