@@ -216,11 +216,20 @@ static void run_plain_printf(sqlite3_context *out, struct sql *db, int n, sqlite
 	for (int i = 0; i < n; i++)
 		sqlite3_bind_value(st, i + 1, arguments[i]);
 	int status = st ? sqlite3_step(st) : SQLITE_NOMEM;
-	/* it returns NULL if the text is too long. Otherwise, there was nothing to print */
-	bool too_long = status == SQLITE_ROW && n > 1 && sqlite3_column_type(st, 0) == SQLITE_NULL &&
-	                *sqlite3_value_text(arguments[0]);
-	if (too_long)
+	bool is_null = status == SQLITE_ROW && sqlite3_column_type(st, 0) == SQLITE_NULL;
+
+	/* NULL means too long, or nothing printed. With a space first, it only means too long */
+	if (is_null) {
+		sb_clear(&text);
+		sb_addf(&text, " %s", (const char *)sqlite3_value_text(arguments[0]));
+		sqlite3_reset(st);
+		sqlite3_bind_text(st, 1, sb_text(&text), -1, SQLITE_TRANSIENT);
+		status = sqlite3_step(st);
+	}
+	if (status == SQLITE_ROW && sqlite3_column_type(st, 0) == SQLITE_NULL)
 		sqlite3_result_error_toobig(out);
+	else if (status == SQLITE_ROW && is_null)
+		sqlite3_result_null(out);
 	else if (status == SQLITE_ROW)
 		sqlite3_result_value(out, sqlite3_column_value(st, 0));
 	else
