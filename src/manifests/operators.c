@@ -82,13 +82,6 @@ static void set_system(struct workload *w, const char *system, enum member_need 
 	w->labels_are_known = false;
 }
 
-/* `spec` is that of a pod, or a mapping whose `resources` are for each pod. */
-static void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec)
-{
-	if (r->m->cluster->has_amounts)
-		w->rules.requests = w->requests = requests_of(r->m, r->file, spec);
-}
-
 /* A rule that the operator adds: pods prefer, or must have, different domains. */
 static void keep_apart(const struct resource *r, struct workload *w, const char *key, bool required,
                        struct src_pos pos)

@@ -506,9 +506,7 @@ static void read_pod_template(const struct resource *r)
 	read_pod_rules(&m->arena, yaml_get(template, "spec"), &w->rules);
 	w->claims = yaml_get(r->spec, "volumeClaimTemplates");
 	w->mounted = yaml_path(template, "spec.volumes");
-	if (m->cluster->has_amounts)
-		w->requests = requests_of(m, r->file, yaml_get(template, "spec"));
-	w->rules.requests = w->requests;
+	set_requests(r, w, yaml_get(template, "spec"));
 	w->has_host_ports = has_host_ports(yaml_get(template, "spec"));
 	if (w->has_host_ports)
 		add_domain_rule(&m->arena, (struct domain_rule){

@@ -92,6 +92,12 @@ const struct quantity *requests_of(struct manifests *m, size_t file, const struc
 	return all;
 }
 
+void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec)
+{
+	if (r->m->cluster->has_amounts)
+		w->rules.requests = w->requests = requests_of(r->m, r->file, spec);
+}
+
 struct placement_question question_of(struct manifests *m, const struct workload *w)
 {
 	return (struct placement_question){

@@ -206,6 +206,8 @@ void add_other_pods(const struct resource *r, const struct yaml_node *pod);
 uint32_t replica_number(const struct resource *r, const struct yaml_node *node, uint32_t otherwise);
 /* What the pods of a specification request. Wrong amounts are warnings, and prevent an answer. */
 const struct quantity *requests_of(struct manifests *m, size_t file, const struct yaml_node *spec);
+/* `spec` is that of a pod, or a mapping whose `resources` are for each pod. */
+void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec);
 struct placement_question question_of(struct manifests *m, const struct workload *w);
 /*
  * Whether its pods should restart in another domain after a failure. A member of a system that
