@@ -112,6 +112,19 @@ static void prompt__edits_and_remembers(void **state)
 	release(&f);
 }
 
+/* In plain mode, a command can be typed while a view is open. */
+static void filter__closes_an_open_view(void **state)
+{
+	(void)state;
+	struct fixture f = open_example();
+
+	assert_shows(press(&f, ":help<Enter>"), "Make it fail");
+	ui_run_text(f.ui, "filter in:c");
+	assert_hides(screen(&f), "Make it fail");
+	assert_shows(screen(&f), "filtered: 2 of 4 (in:c)");
+	release(&f);
+}
+
 static void prompt__runs_commands_by_name(void **state)
 {
 	(void)state;
@@ -175,6 +188,7 @@ int main(void)
 		cmocka_unit_test(prompt__completes_by_any_part),
 		cmocka_unit_test(filter__is_completed),
 		cmocka_unit_test(prompt__edits_and_remembers),
+		cmocka_unit_test(filter__closes_an_open_view),
 		cmocka_unit_test(prompt__runs_commands_by_name),
 		cmocka_unit_test(prompt__shows_what_enter_would_do),
 		cmocka_unit_test(paste__reaches_prompts_only),

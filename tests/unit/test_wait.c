@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/time.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/mem.h"
@@ -49,12 +51,27 @@ unsigned sleep(unsigned seconds)
 	return 0;
 }
 
-/* Returns the exit status. */
-static int ask(const char *const *contents, bool of_command)
+static time_t clock_jump; /* seconds that each look at the clock adds */
+
+/* Replaces that of the C library. */
+int clock_gettime(clockid_t clock, struct timespec *ret)
+{
+	static time_t ahead;
+	struct timeval now;
+
+	(void)clock;
+	gettimeofday(&now, NULL);
+	ahead += clock_jump;
+	*ret = (struct timespec){.tv_sec = now.tv_sec + ahead, .tv_nsec = now.tv_usec * 1000};
+	return 0;
+}
+
+/* Returns the exit status. `script` gets the file as $0. If it is NULL, the file is read. */
+static int ask(const char *const *contents, const char *script)
 {
 	const char *of_file[] = {"faultline", "can", file, "drain", "broker-1", "--wait", "1h", NULL};
 	const char *of_output[] = {
-		"faultline", "can", "drain", "broker-1", "--wait", "1h", "--", "cat", file, NULL,
+		"faultline", "can", "drain", "broker-1", "--wait", "1h", "--", "sh", "-c", script, file, NULL,
 	};
 	FILE *out = stdout, *errors = stderr;
 
@@ -63,14 +80,15 @@ static int ask(const char *const *contents, bool of_command)
 	write_next();
 	stdout = fopen("/dev/null", "w"); /* the program closes it */
 	stderr = fopen("/dev/null", "w");
-	int status = faultline_main(of_command ? 9 : 7, (char **)(of_command ? of_output : of_file));
+	int status = faultline_main(script ? 11 : 7, (char **)(script ? of_output : of_file));
 	fclose(stderr);
 	stdout = out;
 	stderr = errors;
 	return status;
 }
 
-#define ASK(of_command, ...) ask((const char *const[]){__VA_ARGS__, NULL}, of_command)
+#define ASK(of_command, ...) \
+	ask((const char *const[]){__VA_ARGS__, NULL}, (of_command) ? "cat \"$0\"" : NULL)
 
 static void no__is_asked_again(void **state)
 {
@@ -109,6 +127,16 @@ static void a_cluster_out_of_reach__is_asked_again(void **state)
 	}
 }
 
+static void a_command_that_hangs__is_stopped_at_the_end_of_the_wait(void **state)
+{
+	(void)state;
+	clock_jump = 600;
+	int status = ask((const char *const[]){YES, NULL}, "sleep 60; cat \"$0\"");
+	clock_jump = 0;
+	assert_int_equal(status, 3);
+	assert_int_equal(attempts, 1);
+}
+
 static int remove_file(void **state)
 {
 	(void)state;
@@ -123,6 +151,7 @@ int main(void)
 		cmocka_unit_test(an_error_in_a_placement_file__ends_the_wait),
 		cmocka_unit_test(a_file_that_is_being_written__is_read_again),
 		cmocka_unit_test(a_cluster_out_of_reach__is_asked_again),
+		cmocka_unit_test(a_command_that_hangs__is_stopped_at_the_end_of_the_wait),
 	};
 	int fd = mkstemp(file);
 
