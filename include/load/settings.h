@@ -202,10 +202,10 @@ struct key_list key_list_at(size_t i);
 /* Returns a key of list `i`. */
 const char *key_list_key(size_t i, size_t key);
 /*
- * Returns whether a field of systems and services was added after the first release. Systems in a
- * file may have parameters with these names.
+ * Returns whether no parameter may have this name, because a field of services or systems has it.
+ * Names that were added after the first release are allowed, because existing files may use them.
  */
-bool is_late_field(const char *name);
+bool is_reserved_name(const char *name);
 
 /* The words for fields of systems, by their enums in model/model.h. They end with NULL. */
 extern const char *const failover_words[];

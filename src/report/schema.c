@@ -82,9 +82,7 @@ static void add_service_keys(struct strbuf *sb, bool reserved)
 	for (size_t i = 0; i < nkey_lists; i++)
 		for (size_t key = 0; !strcmp(key_list_at(i).name, "service") && key < key_list_at(i).nkeys;
 		     key++)
-			/* custom systems may have parameters with the names of the others */
-			if (!reserved || !(is_late_field(key_list_key(i, key)) ||
-			                   !strcmp(key_list_key(i, key), "shards")))
+			if (!reserved || is_reserved_name(key_list_key(i, key)))
 				sb_addf(sb, "%s%s", sb->len ? "|" : "^(", key_list_key(i, key));
 	sb_add(sb, ")$");
 }
