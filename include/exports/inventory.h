@@ -2,7 +2,7 @@
  * inventory - the content of all exports: machines with their locations, services, shards, and the
  * machines that have replicas of them.
  *
- * Readers of all kinds (docs/importers.md) fill one inventory, file after file, in any order.
+ * Readers of all kinds (docs/dev/importers.md) fill one inventory, file after file, in any order.
  * inventory_finish() then applies the rules that are the same for all kinds. It finds the levels,
  * replaces characters that names can't have, merges machines, finds out which were down, and sorts
  * everything. Guesses, skipped content and errors are reported as diagnostics with positions. Users

@@ -2,8 +2,8 @@
  * reader - functions for readers of exports: they parse the text of an export and fill the
  * inventory.
  *
- * Each kind is a file in kinds/ with a table of its shapes. docs/importers.md describes how to add
- * one. `where` is always a slice of the text that is being read, for the position of a message.
+ * Each kind is a file in kinds/ with a table of its shapes. docs/dev/importers.md describes how to
+ * add one. `where` is always a slice of the text that is being read, for the position of a message.
  * Functions copy their arguments if they need them later.
  */
 #ifndef EXPORTS_READER_P_H

@@ -5,7 +5,7 @@
     lab.py [--yes] [--current] play FILE [SCENARIO | ACTIONS...]
     lab.py [--yes] [--current] [--save] connect [SYSTEM...]
 
-docs/lab.md describes it.
+docs/dev/lab.md describes it.
 """
 import argparse
 import json

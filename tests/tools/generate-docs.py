@@ -84,7 +84,7 @@ def inline(text: str) -> str:
         if piece.startswith("`"):
             pieces[i] = "\\fB" + escaped(piece[1:-1]).replace("-", "\\-") + "\\fP"
         else:
-            piece = re.sub(r"\[([^]]+)\]\(([^)]+)\)", lambda link: SECTIONS.get(link[2], link[1]), escaped(piece))
+            piece = re.sub(r"\[([^]]+)\]\(([^)]+)\)", lambda link: SECTIONS.get(os.path.basename(link[2]), link[1]), escaped(piece))
             piece = re.sub(r"\*\*([^*]+)\*\*", r"\\fB\1\\fP", piece)
             pieces[i] = re.sub(r"(?<!\w)\*([^*]+)\*(?!\w)", r"\\fI\1\\fP", piece)
     return "".join(pieces)
@@ -318,7 +318,7 @@ def part_read_clusters() -> Iterator[str]:
         with open(path, encoding="utf-8") as file:
             products.append(json.load(file)["product"])
     products = sorted(set(products), key=str.lower)
-    text = "[The lab](lab.md) ran them on real clusters, healthy and with a member down: %s and %s." % (
+    text = "[The lab](dev/lab.md) ran them on real clusters, healthy and with a member down: %s and %s." % (
         ", ".join(products[:-1]), products[-1])
     yield from textwrap.wrap(text, 120, break_long_words=False, break_on_hyphens=False)
 
@@ -378,7 +378,7 @@ def part_members(old: str, command: str) -> Iterator[str]:
     yield "|---|---|---|"
     for name, types in json_members.members(program, command):
         if name not in meanings:
-            print("docs/json.md: write the meaning of '%s' in the JSON of %s" % (name, command), file=sys.stderr)
+            print("docs/reference/json.md: write the meaning of '%s' in the JSON of %s" % (name, command), file=sys.stderr)
             missing.append(name)
         yield "| `%s` | %s | %s |" % (name, types, meanings.get(name, ""))
 

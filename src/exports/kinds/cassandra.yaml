@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Cassandra
 tools: "nodetool cqlsh"
 about: ranges of a keyspace with their replicas, states and racks of nodes; Scylla and DataStax, too

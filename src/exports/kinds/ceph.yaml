@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Ceph
 tools: "ceph crushtool rados"
 about: placement groups, pools with their rules, the tree of OSDs, monitors

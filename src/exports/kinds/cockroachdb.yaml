@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: CockroachDB
 tools: "cockroach"
 about: ranges with their localities, and the state of nodes

@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Consul
 tools: "consul nomad vault"
 about: the servers, from the Raft peers or the members; also Nomad and Vault

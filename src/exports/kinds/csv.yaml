@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: CSV
 about: tables of machines or shards, for any other system
 service: groups

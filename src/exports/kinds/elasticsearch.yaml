@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Elasticsearch
 tools: "_cat/ _cluster/"
 about: shards from _cluster/state or _cat/shards, attributes of nodes; also OpenSearch

@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: etcd
 tools: "etcdctl"
 about: the members of a cluster, and which were down

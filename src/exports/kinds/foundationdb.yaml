@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: FoundationDB
 tools: "fdbcli"
 about: the machines with their localities, and the coordinators

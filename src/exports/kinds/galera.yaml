@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Galera
 about: the members of a MariaDB, MySQL or Percona XtraDB cluster, with the arbitrator
 system: galera

@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: GlusterFS
 tools: "gluster"
 about: the replica sets of volumes with their bricks, and the machines that were down

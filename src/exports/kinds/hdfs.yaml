@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: HDFS
 tools: "hdfs"
 about: blocks with their datanodes, and the racks; blocks on the same datanodes are one shard

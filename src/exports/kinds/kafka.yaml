@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Kafka
 tools: "kafka-topics kafka-broker-api kafka-metadata-quorum kafka-reassign kcat rpk"
 about: topics with their replicas, brokers with their racks, controllers, reassignment files

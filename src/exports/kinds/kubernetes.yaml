@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Kubernetes
 tools: "kubectl"
 locations: "'kubectl get nodes -o json' has the zones of nodes"

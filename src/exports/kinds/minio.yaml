@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: MinIO
 tools: "mc"
 about: the drives of a deployment with their erasure sets

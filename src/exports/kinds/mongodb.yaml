@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: MongoDB
 tools: "mongosh mongo rs.status rs.conf"
 about: the members of a replica set, from its configuration and its status

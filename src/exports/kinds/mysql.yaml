@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: MySQL Group Replication
 tools: "mysqlsh"
 about: the members of a group, also of InnoDB Cluster

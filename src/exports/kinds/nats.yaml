@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: NATS JetStream
 tools: "nats nats-server"
 about: streams with their replicas, from all servers

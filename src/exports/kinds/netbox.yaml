@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: NetBox
 about: devices with their site, location and rack; mostly as --topology for what runs on them
 shapes:

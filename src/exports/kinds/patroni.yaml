@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Patroni
 tools: "patronictl"
 about: the members of PostgreSQL clusters, and which standbys are synchronous

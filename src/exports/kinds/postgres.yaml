@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: PostgreSQL
 tools: "psql"
 about: a primary and its standbys, from pg_stat_replication; with Patroni, use its own kind

@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: RabbitMQ
 tools: "rabbitmqctl rabbitmq-diagnostics rabbitmq-queues"
 about: quorum queues and streams with their members, classic queues, and the nodes

@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: Redis
 tools: "redis-cli valkey-cli"
 about: shards of Redis Cluster, and primaries with their replicas from Sentinel; Valkey and KeyDB, too

@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: TiKV
 tools: "pd-ctl tiup"
 about: stores with their labels, regions with their peers, and the members of PD

@@ -1,4 +1,4 @@
-# docs/importers.md describes the keys.
+# docs/dev/importers.md describes the keys.
 title: ZooKeeper
 tools: "zkServer zkCli"
 about: the servers of an ensemble, and which were down
