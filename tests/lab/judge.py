@@ -55,6 +55,36 @@ def differences(real: dict[str, Any], said: dict[str, Any]) -> list[str]:
     return found
 
 
+def is_optimistic(kind: str, real: dict[str, Any], said: dict[str, Any]) -> bool:
+    """Whether the cluster did worse than the program said, in a kind that 'differences' found.
+
+    All other differences are pessimistic. So is another leader, which is no worse than the one
+    that the program names.
+    """
+    if kind in ('writes', 'reads'):
+        return not real[kind]
+    if kind == 'refused':
+        return bool(real['refused'])
+    if kind == 'data':
+        return loses_more(real, said)
+    if kind == 'pause':
+        return said['rto_s'] is not None and bool(real['pause'] > said['rto_s'])
+    if kind == 'delay':
+        return bool(real['delay_ms'] > said['longer_ms'])
+    return kind == 'worse repair'
+
+
+def loses_more(real: dict[str, Any], said: dict[str, Any]) -> bool:
+    """Whether a loss that differs from the forecast is the larger one."""
+    if said['data'] == 'safe':
+        return True
+    if said['data'] == 'lost':
+        return False
+    if said['rpo_s'] is None:
+        return bool(real['all_lost'])
+    return bool(real['lost_s'] > said['rpo_s'])
+
+
 def is_delayed(real: float, said: dict[str, Any]) -> bool:
     """Whether a write takes as much longer as the program says. If the slow member may be replaced, it can also be fast."""
     near = abs(real - said['longer_ms']) <= max(DELAY, DELAY_PART * said['longer_ms'])

@@ -228,8 +228,11 @@ def compare(options: argparse.Namespace) -> None:
             # What was recorded with other versions counts, too.
             subprocess.run([f'{HERE}/rejudge.py', PROGRAM, '--save'], stdout=subprocess.DEVNULL)
     print('\n' + report.table())
+    if report.optimistic:
+        print('\nSteps in which the cluster did worse than the program said:')
+        print('\n'.join(report.optimistic))
     if report.differences:
-        print('\nDifferences, with the command that repeats them:')
+        print('\nDifferences without a known reason, with the command that repeats them:')
         print('\n'.join(report.list_differences()))
     if failed:
         print('\nNot played to the end:\n' + '\n'.join(failed))
@@ -246,6 +249,8 @@ def show(result: dict[str, Any]) -> None:
         return 'no end of the pause' if seconds is None else f'pause {seconds:g} s'
 
     forecast = result['forecast']
+    kinds = [kind + ' (optimistic)' * judge.is_optimistic(kind, result, forecast)
+             for kind in result['differs']]
     lost = 'not known' if result['lost'] is None else f'{result["lost"]} of {result["acknowledged"]}'
     print(f'{result["shard"]}: {result["actions"]}\n'
           f'  cluster: writes {word(result["writes"])}, reads {word(result["reads"])}, {pause(result["pause"])}, '
@@ -254,7 +259,7 @@ def show(result: dict[str, Any]) -> None:
           f'data {forecast["data"]}, leader: {forecast["leader"] or "none"}\n'
           + (f'  a write takes {result["delay_ms"]:g} ms longer; program: {forecast["longer_ms"]:g} ms\n'
              if result['delay_ms'] is not None else '') +
-          f'  {"differs: " + ", ".join(result["differs"]) if result["differs"] else "agrees"}'
+          f'  {"differs: " + ", ".join(kinds) if kinds else "agrees"}'
           + (f' ({result["error"]})' if result['error'] else ''))
 
 

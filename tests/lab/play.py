@@ -352,10 +352,11 @@ def compare_repair(repaired: Repaired, step: Step, results: list[Result]) -> Non
     for result in results:
         result.differs = []
     if len(other) > OTHERS * len(results):
-        other[0].differs = ['repair']
+        is_worse = bool(repaired.short - expected)
+        other[0].differs = ['worse repair' if is_worse else 'repair']
         other[0].error = f'{len(other)} of {len(results)} shards lack a replica, or don\'t, other than the program says'
     elif abs(fullest - repaired.fullest) > FULLER:
-        results[0].differs = ['repair']
+        results[0].differs = ['worse repair' if repaired.fullest > fullest else 'repair']
         results[0].error = f'the fullest machine is {repaired.fullest:.0%} full; the program says {fullest:.0%}'
 
 

@@ -1,25 +1,25 @@
 #!/usr/bin/python3
 """Judges the recorded results of real clusters again: with this program, and with wrong ones.
 
-    rejudge.py PROGRAM [--save]
+    rejudge.py PROGRAM [--save] [--table] [--optimistic] [--only PREFIX...]
 
 The program must agree with each step whose difference has no known reason. A program that always gives the same answer,
 or that needs one vote less, must differ in at least a quarter of the steps: otherwise, the lab wouldn't notice it. The
 program must also find all members, and the one that is down, in what the tools of the clusters printed.
-With --save, `faultline systems` shows the result.
 """
+import argparse
 import copy
 import json
 import os
 import sys
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import connect
 import judge
 from placement import Placement, Story
-from report import RECORDED, Report, describe
+from report import RECORDED, Report
 
 Verdict = dict[str, Any]
 WRONG: dict[str, Callable[[Verdict], Verdict]] = {
@@ -67,34 +67,73 @@ def forecast(program: str, content: dict[str, Any], steps: list[list[dict[str, A
         return said
 
 
+def judge_again(program: str, played: dict[str, Any]) -> None:
+    """Adds what a program says, and what differs, to the results of a recorded scenario."""
+    steps = played['steps']
+    for step, verdicts in zip(steps, forecast(program, played['placement'], steps)):
+        for result, verdict in zip(step, verdicts):
+            result.update(forecast=verdict, differs=judge.differences(result, verdict), error='')
+
+
+def judge_wrong_programs(program: str, played: dict[str, Any], wrong: dict[str, Judged]) -> None:
+    """Counts the steps of a scenario in which each wrong program differs. Needs 'judge_again'."""
+    steps = played['steps']
+    for step, less in zip(steps, forecast(program, one_less(played['placement']), steps)):
+        for title, change in WRONG.items():
+            wrong[title].add(step, [change(result['forecast']) for result in step])
+        wrong[LESS].add(step, less)
+
+
+def recorded(directory: str, suffix: str, prefixes: list[str]) -> Iterator[tuple[str, Any]]:
+    """The names of the files that begin with any of the prefixes, with each record in them."""
+    for name in sorted(os.listdir(directory)):
+        if name.endswith(suffix) and name.startswith(tuple(prefixes)):
+            with open(f'{directory}/{name}') as file:
+                records = map(json.loads, file) if suffix == '.jsonl' else [json.load(file)]
+                yield from ((name, record) for record in records)
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description='Judges recorded results of real clusters again.')
+    parser.add_argument('program', type=os.path.abspath)
+    parser.add_argument('--table', action='store_true', help='print the steps of each system')
+    parser.add_argument('--optimistic', action='store_true',
+                        help='list the steps in which a cluster did worse than the program says')
+    part = parser.add_mutually_exclusive_group()
+    part.add_argument('--save', action='store_true', help='save the result for `faultline systems`')
+    part.add_argument('--only', nargs='+', metavar='PREFIX',
+                      help='judge only the files whose names begin like this, and no wrong programs')
+    return parser.parse_args()
+
+
 def main() -> None:
-    program = os.path.abspath(sys.argv[1])
-    report, failed = Report(), []
+    options = parse_options()
+    program, prefixes = options.program, options.only or ['']
+    report = Report()
     wrong = {name: Judged(name) for name in (*WRONG, LESS)}
-    for name in sorted(name for name in os.listdir(RECORDED) if name.endswith('.jsonl')):
-        with open(f'{RECORDED}/{name}') as file:
-            for played in map(json.loads, file):
-                steps = played['steps']
-                said, less = (forecast(program, content, steps) for content in (played['placement'], one_less(played['placement'])))
-                for step, verdicts, less_verdicts in zip(steps, said, less):
-                    for result, verdict in zip(step, verdicts):
-                        result.update(forecast=verdict, differs=judge.differences(result, verdict), error='')
-                        for kind in result['differs']:
-                            if not report.reason(result, kind):
-                                failed.append(f'{name}: {result["shard"]}: {result["actions"]}: {describe(kind, result)}')
-                    for title, change in WRONG.items():
-                        wrong[title].add(step, [change(verdict) for verdict in verdicts])
-                    wrong[LESS].add(step, less_verdicts)
-                report.count(name, played['product'], steps)
-    for name in sorted(os.listdir(connect.RECORDS)):
-        with open(f'{connect.RECORDS}/{name}') as file:
-            failed += [f'connect/{name}: {text}' for text in connect.judge_outputs(program, json.load(file))]
-    for judged in wrong.values():
-        if judged.differ * 4 < judged.steps:
-            failed.append(f'the lab hardly notices a program that says "{judged.name}": only {judged.differ} of {judged.steps} steps differ')
-    if sys.argv[2:] == ['--save']:
+    steps = 0
+    for name, played in recorded(RECORDED, '.jsonl', prefixes):
+        judge_again(program, played)
+        if not options.only:
+            judge_wrong_programs(program, played, wrong)
+        report.count(name, played['product'], played['steps'])
+        steps += len(played['steps'])
+    failed = report.list_differences()
+    for name, record in recorded(connect.RECORDS, '.json', prefixes):
+        failed += [f'connect/{name}: {text}' for text in connect.judge_outputs(program, record)]
+    failed += [f'the lab hardly notices a program that says "{judged.name}": '
+               f'only {judged.differ} of {judged.steps} steps differ'
+               for judged in wrong.values() if judged.differ * 4 < judged.steps]
+    if options.save:
         report.publish()
-    print('\n'.join([*failed, f'recorded results: {wrong[LESS].steps} steps judged, {len(failed)} faults']))
+    if options.optimistic:
+        print('\n'.join(['Optimistic steps:', *report.optimistic, '']))
+    if options.table:
+        print(report.table() + '\n')
+    optimistic = sum(row.optimistic for row in report.rows.values())
+    pessimistic = sum(row.pessimistic for row in report.rows.values())
+    print('\n'.join([*failed, f'recorded results: {steps} steps judged, {optimistic} optimistic, '
+                              f'{pessimistic} pessimistic, {len(failed)} faults']))
     sys.exit(bool(failed))
 
 

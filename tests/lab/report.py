@@ -10,7 +10,7 @@ import yaml
 
 import systems
 from cluster import Cluster
-from judge import is_late
+from judge import is_late, is_optimistic
 from placement import Placement
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -48,8 +48,15 @@ class Row:
     scenarios: int = 0
     steps: int = 0
     agree: int = 0
-    explained: int = 0
+    optimistic: int = 0     # steps in which the cluster did worse than the program said in any way
+    pessimistic: int = 0    # the other steps that differ
+    unexplained: int = 0    # those of both without a known reason
     reasons: list[str] = field(default_factory=list)
+
+    def counts(self) -> dict[str, int]:
+        """The numbers that `faultline systems` gets."""
+        return {'scenarios': self.scenarios, 'steps': self.steps, 'agree': self.agree,
+                'optimistic': self.optimistic, 'pessimistic': self.pessimistic}
 
     def product(self) -> str:
         """Such as 'etcd 3.4.23 and 3.7.4'."""
@@ -60,7 +67,7 @@ class Row:
 
 def describe(kind: str, result: dict[str, Any]) -> str:
     forecast = result['forecast']
-    if kind == 'repair':
+    if kind in ('repair', 'worse repair'):
         return str(result['error'])
     if kind == 'refused':
         return (f'the cluster refused {result["refused"]}; the program carries it out' if result['refused'] else
@@ -80,6 +87,18 @@ def describe(kind: str, result: dict[str, Any]) -> str:
     return f'{kind} {real}; the program says {forecast[kind]} ({forecast["why"]})'
 
 
+def describe_all(found: list[tuple[str, dict[str, Any]]]) -> str:
+    """Differences of a step: their kinds, each with the result of a shard."""
+    return '; '.join(dict.fromkeys(describe(kind, result) for kind, result in found))
+
+
+def command_for(name: str, actions: str) -> str:
+    """The command that plays actions again. 'name' is that of a file of scenarios or of results."""
+    stem = os.path.splitext(name)[0]
+    current = '--current ' * (systems.CURRENT in os.environ or stem.endswith('-current'))
+    return f'tests/lab/lab.py {current}play {stem.removesuffix("-current")}.yaml {actions}'
+
+
 class Report:
     def __init__(self) -> None:
         with open(f'{HERE}/known.yaml') as file:
@@ -88,6 +107,7 @@ class Report:
         # By system, and by the command that repeats the step: how often it was played, and what differed without a known reason.
         self.played: Counter[tuple[str, str]] = Counter()
         self.differences: dict[tuple[str, str], list[str]] = {}
+        self.optimistic: list[str] = []     # each optimistic step, with the command that repeats it
         self.recorded: dict[str, list[dict[str, Any]]] = {}     # what was played, by the name of the scenario file
 
     @staticmethod
@@ -126,21 +146,29 @@ class Report:
                     row.products.append(product)
                 row.scenarios += system not in seen
                 seen.add(system)
-                row.steps += 1
-                found = [(kind, result) for result in step if result['system'] == system for kind in result['differs']]
-                row.agree += not found
-                unexplained = []
-                for kind, result in found:
-                    reason = self.reason(result, kind)
-                    if not reason:
-                        unexplained.append(describe(kind, result))
-                    elif reason not in row.reasons:
-                        row.reasons.append(reason)
-                row.explained += bool(found) and not unexplained
-                key = system, f'tests/lab/lab.py {"--current " * (systems.CURRENT in os.environ)}play {name} {step[0]["actions"]}'
-                self.played[key] += 1
-                if unexplained:
-                    self.differences.setdefault(key, []).append('; '.join(dict.fromkeys(unexplained)))
+                self.count_step(name, row, [result for result in step if result['system'] == system])
+
+    def count_step(self, name: str, row: Row, results: list[dict[str, Any]]) -> None:
+        """Counts the shards of one system after a step."""
+        found = [(kind, result) for result in results for kind in result['differs']]
+        worse = [(kind, result) for kind, result in found
+                 if is_optimistic(kind, result, result['forecast'])]
+        reasons = [self.reason(result, kind) for kind, result in found]
+        unexplained = [one for one, reason in zip(found, reasons) if not reason]
+        row.steps += 1
+        row.agree += not found
+        row.optimistic += bool(worse)
+        row.pessimistic += bool(found) and not worse
+        row.unexplained += bool(unexplained)
+        row.reasons = list(dict.fromkeys([*row.reasons, *filter(None, reasons)]))
+        system, command = results[0]['system'], command_for(name, results[0]['actions'])
+        self.played[system, command] += 1
+        if worse:
+            self.optimistic.append(f'{system}: {describe_all(worse)}\n    {command}')
+        if unexplained:
+            direction = 'optimistic' if any(one in worse for one in unexplained) else 'pessimistic'
+            text = f'{direction}: {describe_all(unexplained)}'
+            self.differences.setdefault((system, command), []).append(text)
 
     def list_differences(self) -> list[str]:
         """Each step that differs without a known reason, with what it did the first time."""
@@ -148,11 +176,14 @@ class Report:
                 for (system, command), texts in self.differences.items() for times in [self.played[system, command]]]
 
     def table(self) -> str:
-        lines = [('system', 'compared with', 'scenarios', 'steps', 'agree', 'known', 'differ')]
-        for system, row in sorted(self.rows.items()):
-            counts = row.scenarios, row.steps, row.agree, row.explained, row.steps - row.agree - row.explained
-            lines.append((system, row.product(), *map(str, counts)))      # type: ignore[arg-type]
-        widths = [max(len(line[i]) for line in lines) for i in range(7)]
+        counts = {system: [*row.counts().values(), row.unexplained]
+                  for system, row in sorted(self.rows.items())}
+        lines = [['system', 'compared with', *Row().counts(), 'unexplained']]
+        lines += [[system, self.rows[system].product(), *map(str, numbers)]
+                  for system, numbers in counts.items()]
+        if len(counts) > 1:
+            lines.append(['total', '', *(str(sum(column)) for column in zip(*counts.values()))])
+        widths = [max(map(len, column)) for column in zip(*lines)]
         return '\n'.join('  '.join(text.ljust(width) if i < 2 else text.rjust(width)
                                    for i, (text, width) in enumerate(zip(line, widths))).rstrip() for line in lines)
 
@@ -168,8 +199,7 @@ class Report:
             text = file.read()
         entries = yaml.safe_load(text) or {}
         for system, row in self.rows.items():
-            entries[system] = {'product': row.product(), 'scenarios': row.scenarios, 'steps': row.steps, 'agree': row.agree,
-                               'differences': row.reasons}
+            entries[system] = {'product': row.product(), **row.counts(), 'differences': row.reasons}
         # Also the reasons of other scenarios and systems, which were not played or recorded this time.
         for system, entry in entries.items():
             entry['differences'] = list(dict.fromkeys(

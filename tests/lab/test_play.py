@@ -1,9 +1,11 @@
 #!/usr/bin/python3
-"""Tests how the lab plays changes, without any cluster."""
+"""Tests how the lab plays changes and judges steps, without any cluster."""
 import contextlib
 import io
 import unittest
+from typing import Any
 
+import judge
 from cluster import Cluster
 from play import Player
 
@@ -31,6 +33,36 @@ class Changes(unittest.TestCase):
         for action in 'add kv n1', 'accept kv':
             with self.assertRaisesRegex(NotImplementedError, f"can't play '{action}' with Example"):
                 self.player.act(action)
+
+
+class Directions(unittest.TestCase):
+    REAL = {'refused': '', 'writes': True, 'reads': True, 'pause': 1.0, 'starting': 0.0, 'lost': 0,
+            'lost_s': 0.0, 'all_lost': False, 'leader': 'n1', 'ordered': True, 'delay_ms': 0.0}
+    SAID = {'refused': '', 'writes': 'yes', 'reads': 'yes', 'rto_s': 0, 'data': 'safe', 'rpo_s': 0,
+            'leader': 'n1', 'split_brain': False, 'longer_ms': 0, 'replaced': None}
+    SOME = {'lost': 90, 'lost_s': 30.0}
+
+    def optimistic(self, real: dict[str, Any], said: dict[str, Any]) -> list[bool]:
+        real, said = {**self.REAL, **real}, {**self.SAID, **said}
+        return [judge.is_optimistic(kind, real, said) for kind in judge.differences(real, said)]
+
+    def test_a_cluster_that_does_worse_is_optimistic(self) -> None:
+        cases: list[tuple[dict[str, Any], dict[str, Any]]] = [
+            ({'writes': False}, {}), ({'reads': False}, {}), ({'refused': 'no quorum'}, {}),
+            ({'pause': 30.0}, {'rto_s': 10}), ({'delay_ms': 500.0}, {}), (self.SOME, {}),
+            (self.SOME, {'data': 'recent', 'rpo_s': 1}),
+            ({**self.SOME, 'all_lost': True}, {'data': 'recent', 'rpo_s': None})]
+        for real, said in cases:
+            self.assertEqual(self.optimistic(real, said), [True], (real, said))
+
+    def test_a_cluster_that_does_no_worse_is_pessimistic(self) -> None:
+        cases: list[tuple[dict[str, Any], dict[str, Any]]] = [
+            ({}, {'writes': 'no'}), ({}, {'reads': 'no'}), ({}, {'refused': 'no quorum'}),
+            ({}, {'rto_s': 30}), ({}, {'rto_s': None}), ({}, {'longer_ms': 500}),
+            ({}, {'leader': 'n2'}), (self.SOME, {'data': 'lost'}),
+            (self.SOME, {'data': 'recent', 'rpo_s': 300}), ({}, {'data': 'recent', 'rpo_s': None})]
+        for real, said in cases:
+            self.assertEqual(self.optimistic(real, said), [False], (real, said))
 
 
 if __name__ == '__main__':

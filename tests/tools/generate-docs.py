@@ -278,22 +278,28 @@ def code(text: str) -> str:
 
 def part_comparisons() -> Iterator[str]:
     rows: List[str] = []
+    total = [0, 0, 0, 0]
     differences: Dict[str, List[str]] = {} # the systems with each of them
     for system in [line.split()[0] for line in run("systems").splitlines()]:
         text = run("systems", system)
         if text.endswith("\n# Not compared with a real cluster.\n"):
             continue
-        product, agree, steps, known = search(
-            r"^# Compared with (.+): (\d+) of (\d+) steps agree\.\n(?:# Known differences:\n((?:#   - .+\n)+))?\Z", text).groups()
-        rows.append("| %s | %s | %s | %s |" % (code(system), product, steps, agree))
+        product, agree, steps, optimistic, pessimistic, known = search(
+            r"^# Compared with (.+): (\d+) of (\d+) steps agree\.\n"
+            r"(?:# The forecast is optimistic in (\d+) and pessimistic in (\d+)\.\n)?"
+            r"(?:# Known differences:\n((?:#   - .+\n)+))?\Z", text).groups()
+        counts = [int(count or 0) for count in (steps, agree, optimistic, pessimistic)]
+        total = [before + count for before, count in zip(total, counts)]
+        rows.append("| %s | %s | %d | %d | %d | %d |" % (code(system), product, *counts))
         for line in (known or "").splitlines():
             differences.setdefault(line[6:], []).append(code(system))
     if not rows:
         yield "No system has been compared yet."
         return
-    yield "| System | Compared with | Steps | Steps that agree |"
-    yield "|---|---|---|---|"
+    yield "| System | Compared with | Steps | Agree | Optimistic | Pessimistic |"
+    yield "|---|---|---|---|---|---|"
     yield from rows
+    yield "| Total | | %d | %d | %d | %d |" % tuple(total)
     if differences:
         yield from ["", "Known differences:", ""]
         yield from ("- %s: %s" % (", ".join(systems), text) for text, systems in differences.items())

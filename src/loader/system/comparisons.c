@@ -1,7 +1,20 @@
 /* comparisons - describes how often real clusters agreed with a built-in system */
+#include <string.h>
+
 #include "base/mem.h"
 #include "loader/builtin_systems.h"
 #include "yaml/tree.h"
+
+/* Says in which direction the program was wrong, if it was. */
+static void add_directions(struct strbuf *sb, const struct yaml_node *compared)
+{
+	const char *optimistic = yaml_text(yaml_get(compared, "optimistic"));
+	const char *pessimistic = yaml_text(yaml_get(compared, "pessimistic"));
+
+	if (strcmp(optimistic, "0") != 0 || strcmp(pessimistic, "0") != 0)
+		sb_addf(sb, "# The forecast is optimistic in %s and pessimistic in %s.\n", optimistic,
+		        pessimistic);
+}
 
 void sb_add_comparison(struct strbuf *sb, const struct embedded *comparisons, const char *system)
 {
@@ -21,6 +34,7 @@ void sb_add_comparison(struct strbuf *sb, const struct embedded *comparisons, co
 	sb_addf(sb, "# Compared with %s: %s of %s steps agree.\n",
 	        yaml_text(yaml_get(compared, "product")), yaml_text(yaml_get(compared, "agree")),
 	        yaml_text(yaml_get(compared, "steps")));
+	add_directions(sb, compared);
 	if (yaml_first(differences))
 		sb_add(sb, "# Known differences:\n");
 	YAML_EACH(item, differences)

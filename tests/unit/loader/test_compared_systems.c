@@ -17,11 +17,14 @@ static const char two_systems[] =
 	"  product: etcd 0.0\n"
 	"  scenarios: 2\n"
 	"  steps: 7\n"
-	"  agree: 5\n"
+	"  agree: 4\n"
+	"  optimistic: 1\n"
+	"  pessimistic: 2\n"
 	"  differences:\n"
 	"    - \"Writes pause: 3 s.\"\n"
 	"    - Reads stop.\n"
-	"consul: {product: Consul 0.0, scenarios: 1, steps: 4, agree: 4, differences: []}\n";
+	"consul: {product: Consul 0.0, scenarios: 1, steps: 4, agree: 4, optimistic: 0,\n"
+	"  pessimistic: 0, differences: []}\n";
 
 static void assert_comments(const char *comparisons, const char *system, const char *expected)
 {
@@ -36,7 +39,8 @@ static void compared_system__has_its_result_and_differences(void **state)
 {
 	(void)state;
 	assert_comments(two_systems, "etcd",
-	                "# Compared with etcd 0.0: 5 of 7 steps agree.\n"
+	                "# Compared with etcd 0.0: 4 of 7 steps agree.\n"
+	                "# The forecast is optimistic in 1 and pessimistic in 2.\n"
 	                "# Known differences:\n"
 	                "#   - Writes pause: 3 s.\n"
 	                "#   - Reads stop.\n");
@@ -87,7 +91,9 @@ static void embedded_file__has_results_of_builtin_systems(void **state)
 			fail_msg("there is no system '%s'", k->text);
 		assert_line(yaml_get(k->value, "product"));
 		assert_in_range(number_of(k->value, "scenarios"), 1, number_of(k->value, "steps"));
-		assert_in_range(number_of(k->value, "agree"), 0, number_of(k->value, "steps"));
+		assert_int_equal(number_of(k->value, "agree") + number_of(k->value, "optimistic") +
+		                         number_of(k->value, "pessimistic"),
+		                 number_of(k->value, "steps"));
 		assert_non_null(differences);
 		assert_int_equal(differences->kind, YAML_LIST);
 		for (const struct yaml_node *item = differences->first; item; item = item->next)
