@@ -13,25 +13,6 @@
 
 #define JETSTREAM "jetstream"
 
-bool has_js_option(const struct yaml_node *words)
-{
-	return has_item(words, "-js") || has_item(words, "--js") ||
-	       has_item(words, "-" JETSTREAM) || has_item(words, "--" JETSTREAM);
-}
-
-bool has_disk_for_messages(const struct workload *w)
-{
-	YAML_EACH(c, w->claims) {
-		const char *name = yaml_text(yaml_path(c, "metadata.name"));
-
-		if (name && !strstr(name, "resolver") && !strstr(name, "jwt"))
-			return true;
-	}
-	return false;
-}
-
-/* ---- configurations ---- */
-
 /* Whether the text behind a key is a value that enables it: " {...}", ": true", "\": {...}". */
 static bool is_enabling(const char *text)
 {

@@ -9,13 +9,7 @@
 #include "manifests/pod_rules_p.h"
 #include "manifests/requests_p.h"
 #include "manifests/worst_placement_p.h"
-
-/* How a system is checked, see images.c. The strictest is the last one. */
-enum member_need {
-	NEEDS_ONE,      /* any pod is enough */
-	NEEDS_DATA,     /* any pod is enough, but manifests don't show which pods have which data */
-	NEEDS_MAJORITY,
-};
+#include "model/pod_system.h"
 
 /* Pools of one cluster with the same task, such as one in each zone. */
 struct pool_group {
@@ -310,19 +304,13 @@ bool has_placed_pods(const struct manifests *m, const struct workload *w);
 
 /* ---- jetstream.c ---- */
 
-#define JETSTREAM_SYSTEM "nats-jetstream"
-
 /* Whether it mounts a ConfigMap that enables JetStream. Call it once scopes are known. */
 bool is_jetstream_configured(const struct manifests *m, const struct workload *w);
 
-/* Whether a command or its arguments have an option that enables JetStream. */
-bool has_js_option(const struct yaml_node *words);
-/* Whether the workload claims a volume that is not for accounts. */
-bool has_disk_for_messages(const struct workload *w);
 /* Remembers a ConfigMap that enables JetStream. */
 void read_config_map(const struct resource *r);
 
-/* ---- images.c ---- */
+/* ---- containers.c ---- */
 
 /* Sets the system of a workload from the strictest container of its pod, and from its claims. */
 void find_system_by_image(struct workload *w, const struct yaml_node *pod_spec);

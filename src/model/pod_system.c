@@ -1,14 +1,15 @@
 /*
- * images - finds systems by the names of their container images, and how many members each needs
+ * pod_system - finds the system of a pod by its containers, and how many members it needs
  *
  * The last part of an image name counts, in any registry: "etcd" of "quay.io/coreos/etcd:v3.5".
  */
+#include "model/pod_system.h"
+
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "base/mem.h"
-#include "manifests/workloads_p.h"
+#include "base/text.h"
 
 /* Patterns of fnmatch. The first row that matches counts. */
 static const struct { const char *image, *system; enum member_need need; } images[] = {
@@ -52,16 +53,21 @@ static const struct { const char *name, *word, *system; } roles[] = {
 	{"cluster.initial_cluster_manager_nodes", "", "opensearch"},
 };
 
-static void offer_system(struct workload *w, const char *system, enum member_need need)
+static bool is_text(const char *text, const char *wanted)
 {
-	if (w->result.system && need <= w->need)
+	return text && !strcmp(text, wanted);
+}
+
+static void offer_system(struct pod_system *s, const char *name, enum member_need need)
+{
+	if (s->name && need <= s->need)
 		return;
-	w->result.system = system;
-	w->need = need;
+	s->name = name;
+	s->need = need;
 }
 
 /* `name`: an image or a program. */
-static void offer_name(struct workload *w, const char *name)
+static void offer_name(struct pod_system *s, const char *name)
 {
 	const char *slash = strrchr(name, '/'), *last = slash ? slash + 1 : name;
 	char text[128]; /* the last part of the name, without tag and digest */
@@ -69,89 +75,95 @@ static void offer_name(struct workload *w, const char *name)
 	snprintf(text, sizeof(text), "%.*s", (int)strcspn(last, ":@"), last);
 	for (size_t i = 0; i < COUNT_OF(images); i++)
 		if (!fnmatch(images[i].image, text, 0)) {
-			offer_system(w, images[i].system, images[i].need);
+			offer_system(s, images[i].system, images[i].need);
 			return;
 		}
 }
 
-static void read_variable(struct workload *w, const struct yaml_node *variable)
+static void read_variable(struct pod_system *s, const char *name, const char *value)
 {
-	const struct yaml_node *name = yaml_get(variable, "name");
-	const char *value = yaml_text(yaml_get(variable, "value"));
-
-	if (!value)
-		return;
 	for (size_t i = 0; i < COUNT_OF(roles); i++)
-		if (yaml_is(name, roles[i].name) && strstr(value, roles[i].word))
-			offer_system(w, roles[i].system, NEEDS_MAJORITY);
-	/* replicas of a master, and nodes that only answer requests */
-	w->has_no_data |= yaml_is(name, "REDIS_REPLICATION_MODE") && !strcmp(value, "replica");
-	w->has_no_data |= yaml_is(name, "ELASTICSEARCH_NODE_ROLES") && !strstr(value, "master") &&
+		if (is_text(name, roles[i].name) && strstr(value, roles[i].word))
+			offer_system(s, roles[i].system, NEEDS_MAJORITY);
+	s->has_no_data |= is_text(name, "REDIS_REPLICATION_MODE") && is_text(value, "replica");
+	s->has_no_data |= is_text(name, "ELASTICSEARCH_NODE_ROLES") && !strstr(value, "master") &&
 	                  !strstr(value, "data");
-	w->is_arbiter |= yaml_is(name, "MONGODB_REPLICA_SET_MODE") && !strcmp(value, "arbiter");
+	s->is_arbiter |= is_text(name, "MONGODB_REPLICA_SET_MODE") && is_text(value, "arbiter");
 }
 
-static bool has_port_named(const struct yaml_node *container, const char *name)
+static bool has_port_named(const struct container *c, const char *name)
 {
-	YAML_EACH(p, yaml_get(container, "ports"))
-		if (yaml_is(yaml_get(p, "name"), name))
+	VEC_EACH(port, &c->port_names)
+		if (is_text(*port, name))
 			return true;
 	return false;
 }
 
-/* Whether `command` and `args`, with a blank before and after each word, match a pattern. */
-static bool runs(const struct yaml_node *container, const char *pattern)
+/* Whether the words of a container, with a blank before and after each, match a pattern. */
+static bool runs(const struct container *c, const char *pattern)
 {
 	CLEANUP(sb_release) struct strbuf line = {0};
 
 	sb_addc(&line, ' ');
-	YAML_EACH(word, yaml_get(container, "command"))
-		sb_addf(&line, "%s ", yaml_text(word) ? word->text : "");
-	YAML_EACH(word, yaml_get(container, "args"))
-		sb_addf(&line, "%s ", yaml_text(word) ? word->text : "");
+	VEC_EACH(word, &c->words)
+		sb_addf(&line, "%s ", *word);
 	return !fnmatch(pattern, sb_text(&line), 0);
 }
 
 /* A program with its configuration, not the name of a host, as in "redis-cli -h redis-sentinel". */
-static bool runs_sentinel(const struct yaml_node *container)
+static bool runs_sentinel(const struct container *c)
 {
-	return runs(container, "* --sentinel[ \n;]*") ||
-	       runs(container, "*redis-sentinel /*") || runs(container, " redis-sentinel *") ||
-	       runs(container, "*valkey-sentinel /*") || runs(container, " valkey-sentinel *");
+	return is_text(c->name, "sentinel") || runs(c, "* --sentinel[ \n;]*") ||
+	       runs(c, "*redis-sentinel /*") || runs(c, " redis-sentinel *") ||
+	       runs(c, "*valkey-sentinel /*") || runs(c, " valkey-sentinel *");
 }
 
 /* The image of Vault also has programs for its clients. */
-static bool runs_vault_client(const struct yaml_node *container)
+static bool runs_vault_client(const struct container *c)
 {
-	struct workload alone = {0};
+	struct pod_system alone = {0};
 
-	if (yaml_text(yaml_get(container, "image")))
-		offer_name(&alone, yaml_text(yaml_get(container, "image")));
-	return is_any_of(alone.result.system, "vault") && !runs(container, "* server *") &&
-	       (runs(container, "* agent *") || runs(container, "* proxy *"));
+	if (c->image)
+		offer_name(&alone, c->image);
+	return is_text(alone.name, "vault") && !runs(c, "* server *") &&
+	       (runs(c, "* agent *") || runs(c, "* proxy *"));
 }
 
-void find_system_by_image(struct workload *w, const struct yaml_node *pod_spec)
+static bool has_jetstream_option(const struct container *c)
 {
-	YAML_EACH(c, yaml_get(pod_spec, "containers")) {
-		const struct yaml_node *command = yaml_get(c, "command"), *env = yaml_get(c, "env");
+	VEC_EACH(word, &c->words)
+		if (is_text(*word, "-js") || is_text(*word, "--js") || is_text(*word, "-jetstream") ||
+		    is_text(*word, "--jetstream"))
+			return true;
+	return false;
+}
 
-		if (runs_vault_client(c))
-			continue;
-		if (yaml_text(yaml_get(c, "image")))
-			offer_name(w, yaml_text(yaml_get(c, "image")));
-		if (command && command->kind == YAML_LIST && yaml_text(command->first))
-			offer_name(w, yaml_text(command->first));
-		/* Sentinel is a program in the image of Redis */
-		if (is_any_of(w->result.system, "redis-sentinel") && runs_sentinel(c))
-			offer_system(w, "redis-sentinels", NEEDS_MAJORITY);
-		YAML_EACH(v, env)
-			read_variable(w, v);
-		/* Bitnami's chart sets the roles in a ConfigMap */
-		if (is_any_of(w->result.system, "kafka") && has_port_named(c, "controller"))
-			offer_system(w, "kraft", NEEDS_MAJORITY);
-		if (is_any_of(w->result.system, JETSTREAM_SYSTEM) &&
-		    (has_js_option(command) || has_js_option(yaml_get(c, "args")) || has_disk_for_messages(w)))
-			offer_system(w, w->result.system, NEEDS_MAJORITY);
-	}
+bool is_disk_for_messages(const char *claim)
+{
+	return !strstr(claim, "resolver") && !strstr(claim, "jwt"); /* these are for accounts */
+}
+
+void pod_system_add_container(struct pod_system *s, const struct container *c)
+{
+	if (runs_vault_client(c))
+		return;
+	if (c->image)
+		offer_name(s, c->image);
+	if (c->has_command)
+		offer_name(s, c->words.at[0]);
+	/* Sentinel is a program in the image of Redis */
+	if (is_text(s->name, "redis-sentinel") && runs_sentinel(c))
+		offer_system(s, "redis-sentinels", NEEDS_MAJORITY);
+	VEC_EACH(v, &c->variables)
+		read_variable(s, v->name, v->value);
+	/* Bitnami's chart sets the roles in a ConfigMap */
+	if (is_text(s->name, "kafka") && has_port_named(c, "controller"))
+		offer_system(s, "kraft", NEEDS_MAJORITY);
+	if (is_text(s->name, JETSTREAM_SYSTEM) && (has_jetstream_option(c) || s->has_disk_for_messages))
+		offer_system(s, JETSTREAM_SYSTEM, NEEDS_MAJORITY);
+}
+
+void container_release(struct container *c)
+{
+	free_all(c->words.at, c->port_names.at, c->variables.at);
 }

@@ -1,0 +1,63 @@
+/* containers - reads the containers of a pod, to find its system */
+#include "manifests/workloads_p.h"
+
+static void add_words(struct container *c, const struct yaml_node *words)
+{
+	YAML_EACH(word, words)
+		vec_push(&c->words, yaml_text(word) ? word->text : "");
+}
+
+static struct container read_container(const struct yaml_node *node)
+{
+	struct container c = {
+		.name = yaml_text(yaml_get(node, "name")), .image = yaml_text(yaml_get(node, "image")),
+	};
+
+	add_words(&c, yaml_get(node, "command"));
+	c.has_command = c.words.len > 0;
+	add_words(&c, yaml_get(node, "args"));
+	YAML_EACH(port, yaml_get(node, "ports")) {
+		const char *name = yaml_text(yaml_get(port, "name"));
+
+		if (name)
+			vec_push(&c.port_names, name);
+	}
+	YAML_EACH(item, yaml_get(node, "env")) {
+		const struct container_variable variable = {
+			.name = yaml_text(yaml_get(item, "name")), .value = yaml_text(yaml_get(item, "value")),
+		};
+
+		if (variable.name && variable.value)
+			vec_push(&c.variables, variable);
+	}
+	return c;
+}
+
+static bool has_disk_for_messages(const struct workload *w)
+{
+	YAML_EACH(claim, w->claims) {
+		const char *name = yaml_text(yaml_path(claim, "metadata.name"));
+
+		if (name && is_disk_for_messages(name))
+			return true;
+	}
+	return false;
+}
+
+void find_system_by_image(struct workload *w, const struct yaml_node *pod_spec)
+{
+	struct pod_system system = {
+		.has_disk_for_messages = has_disk_for_messages(w),
+		.name = w->result.system, .need = w->need,
+	};
+
+	YAML_EACH(node, yaml_get(pod_spec, "containers")) {
+		CLEANUP(container_release) struct container c = read_container(node);
+
+		pod_system_add_container(&system, &c);
+	}
+	w->result.system = system.name;
+	w->need = system.need;
+	w->has_no_data |= system.has_no_data;
+	w->is_arbiter |= system.is_arbiter;
+}
