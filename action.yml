@@ -5,7 +5,7 @@ inputs:
     description: Files and directories to check, separated by spaces. Other YAML files in a directory are skipped.
     default: .
   options:
-    description: Options of faultline check, separated by spaces. With --nodes 3x3, Kubernetes manifests are checked, too.
+    description: Options of faultline check, separated by spaces. Add --nodes 3x3 to also check Kubernetes manifests.
     default: ''
   sarif:
     description: A file for all findings, for github/codeql-action/upload-sarif (default is none).

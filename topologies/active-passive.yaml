@@ -8,7 +8,7 @@ about: |
   When the primary's region fails, reads and writes continue in the other region after detect + promote + reroute (2
   min 30 s). The writes of the last second are permanently lost, because only stale replicas are left ('stale'). They
   do not return with the old primary. If both regions fail, only the backup is left, which is up to a day old. If the
-  region is shut down in order instead, nothing is lost.
+  region is shut down cleanly instead, nothing is lost.
 
 levels: [region, az, node]
 

@@ -6,7 +6,7 @@ about: |
   data.
 
   The loss of one rack has no effect. After the loss of two racks, eight shards are left, enough for reads but not for
-  writes. If another one is lost, reads stop, too. Data survives the loss of four shards only if each write is on all
+  writes. If another one is lost, reads also stop. Data survives the loss of four shards only if each write is on all
   shards. If a write is on just nine, which is enough to acknowledge it, the loss of two of them loses it (FL408).
 
 levels: [dc, rack, node]

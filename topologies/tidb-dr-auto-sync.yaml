@@ -8,7 +8,7 @@ about: |
   While both zones are up, each write is in both. If the second zone fails, writes continue after a minute, but
   they are then only in the primary zone. If the primary zone fails, no data is lost, but three of five votes are.
   Writes then wait for an operator ('accept' is the forced recovery). In 'worst-order', the second zone fails
-  first. The primary zone continues alone and then fails, too. The writes in between are permanently lost.
+  first. The primary zone continues alone and then also fails. The writes in between are permanently lost.
   'survive' for writes does not include 'az', because it means any zone, including the primary one (FL407 reports
   this for PD).
 

@@ -116,7 +116,7 @@ const struct foreign_text *find_foreign_text(struct slice text)
 		 {"an Ansible inventory",
 		  "'faultline import --how csv' has a command that makes a table of its machines"}},
 		{is_snitch_file,
-		 {"a snitch file of Cassandra",
+		 {"a Cassandra snitch file",
 		  "'nodetool status' has the same racks: 'faultline import --how cassandra' shows what to run"}},
 	};
 

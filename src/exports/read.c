@@ -211,9 +211,9 @@ static void report_unknown(struct exporting *x)
 	    report_printer(x, pos, "this is none of the exports that can be read"))
 		return;
 	if (x->requested)
-		d = diag_error(diags, "FL090", pos, "this is no export of the kind '%s'", x->requested);
+		d = diag_error(diags, "FL090", pos, "this is not an export of the kind '%s'", x->requested);
 	else
-		d = diag_error(diags, "FL090", pos, "this is none of the exports that can be read");
+		d = diag_error(diags, "FL090", pos, "this is not in a supported export format");
 	diag_hint(diags, d,
 	          "'faultline import' lists the kinds, 'faultline import --how KIND' what to run");
 }

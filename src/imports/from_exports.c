@@ -99,7 +99,7 @@ bool exports_combine(struct exports *e, bool refers)
 	if (!e->files.len && e->settings.len) {
 		struct diag *d = diag_error(&e->diags, "FL092", (struct src_pos){.file = 1},
 		                            "the file has only settings");
-		diag_hint(&e->diags, d, "name the placement file or other exports of the cluster, too");
+		diag_hint(&e->diags, d, "add the placement file or the cluster's other exports");
 		return false;
 	}
 	if (!inventory_finish(&e->inv))

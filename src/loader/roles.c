@@ -26,7 +26,7 @@ static const struct { const char *word, *help; } other_words[] = {
 	{"non-voting", "a replica without a vote is a 'learner'"},
 	{"client", "a client has no vote and no data, so leave it out"},
 	{"data", "a node with data has no role; masters are a service with elasticsearch-masters"},
-	{"reader", "the instances of Aurora are a service with the system aurora-instances"},
+	{"reader", "Aurora instances are a service with the system aurora-instances"},
 	{"tiebreaker", "a member that votes and has no data is an 'arbiter'"},
 };
 

@@ -60,8 +60,8 @@ static void report_imported_levels(struct loader *l, const char *const *names, u
 	                          shown(l, sb_text(&other)));
 	if (pos.line)
 		load_error_also(d, pos, "these");
-	add_hint(l, d, "remove 'levels' to use those of the exports, or map their labels in 'from': "
-	         "'levels: {rack: LABEL}'");
+	add_hint(l, d, "remove 'levels' to use the levels from the exports, or map their labels in "
+	         "'from': 'levels: {rack: LABEL}'");
 }
 
 void check_imported_levels(struct loader *l)

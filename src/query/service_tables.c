@@ -23,7 +23,7 @@ static const struct sql_column service_columns[] = {
 	{"rpo", SQL_REAL, "seconds, the largest value of its shards; infinite if unbounded",
 	 false},
 	{"rto", SQL_REAL,
-	 "seconds, with that of the services it waits for; infinite where nothing bounds it", false},
+	 "seconds, including the services it waits for; infinite if unbounded", false},
 	{"rpo_target", SQL_REAL, "seconds; NULL if not set", false},
 	{"rto_target", SQL_REAL, "seconds; NULL if not set", false},
 	{"line", SQL_INT, "line in the file", false},

@@ -109,7 +109,7 @@ void assumptions_print(FILE *out, const char *files, const struct model *m)
 		if (!d->assumes || m->services[d->service].without_system)
 			continue;
 		if (service == NO_SERVICE)
-			fputs("\nWhat answers rest on:\n", out);
+			fputs("\nAssumptions:\n", out);
 		if (service != d->service)
 			print_phrase(out, m, "  {service %u} ({text %s}):\n", d->service,
 			             m->services[d->service].sem.system);
@@ -167,10 +167,11 @@ void assumptions_script(FILE *out, const char *files, const struct model *m)
 
 	sb_add_clean(&name, files, strlen(files));
 	find_clusters(m, first);
-	fprintf(out, "# Shows settings that answers about %s rest on. Replace the words in capitals.\n"
+	fprintf(out, "# Shows the settings that are assumed for %s. Replace the words in capitals.\n"
 	        "# Save this as ask.sh, then run:\n"
 	        "#   sh ask.sh > settings.txt; faultline check %s settings.txt\n"
-	        "exec 2>&1\nset -x\n", sb_text(&name), sb_text(&name));
+	        "exec 2>&1\n"
+	        "set -x\n", sb_text(&name), sb_text(&name));
 	for (uint32_t v = 0; v < m->nservices; v++) {
 		if (first[v] != v || !has_settings(m, v))
 			continue;

@@ -131,7 +131,11 @@ static void add_running(struct strbuf *sb, const struct state *s, const struct e
 	    m->services[model_service_of(m, expected->shard)].nshards > 1)
 		sb_add(sb, "All replicas of each shard are up.");
 	else if (live == shard_size(m, expected->shard))
-		sb_addf(sb, live == 1 ? "Its only replica is up." : "All %u replicas are up.", live);
+		sb_addf(sb,
+		        live == 1 ? "Its only replica is up." :
+		        live == 2 ? "Both replicas are up." :
+		                    "All %u replicas are up.",
+		        live);
 	else
 		sb_addf(sb,
 		        expected->what == EXPECT_SPARE ? " %u %s up, so it keeps running." :

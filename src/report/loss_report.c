@@ -17,7 +17,7 @@ static bool has_service_rows(const struct model *m)
 
 static void show_chance(struct strbuf *sb, double p)
 {
-	sb_addf(sb, "%.4g %%", 100 * p);
+	sb_addf(sb, "%.4g%%", 100 * p);
 }
 
 #define SOME(key_, ...) {.key = (key_), .object = "some_group", __VA_ARGS__}

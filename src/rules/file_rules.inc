@@ -278,8 +278,8 @@
 	 "  orders: {replicas: [n-(1..5000)]}",
 	 "For each shard, list only the replicas that hold its data."},
 	{"FL064", SEVERITY_ERROR, "unknown role",
-	 "The roles are voter, follower, witness, arbiter, learner, standby and backup. A replica can also "
-	 "be called a primary or a secondary, or have a word of its system ('faultline systems NAME').",
+	 "The roles are voter, follower, witness, arbiter, learner, standby and backup. You can also "
+	 "write primary or secondary, or use the system's own role names ('faultline systems NAME').",
 	 "replicas: [n1, {at: n2, role: asynchronous}]",
 	 "Use one of these roles, or leave it out."},
 	{"FL065", SEVERITY_ERROR, "voting replica above the level used by a quorum",
@@ -390,10 +390,10 @@
 	 "{\"members\": [{\"ID\": 17, \"name\": \"etcd-0\",",
 	 "Export it again, or add the export that is missing."},
 	{"FL093", SEVERITY_ERROR, "replicas without a location",
-	 "Some machines have a location, but no export has the one of this machine. Results about zones and racks would be "
-	 "wrong. If no machine has a location, this is a note.",
+	 "Other machines have a location, but no export gives one for this machine, so results for "
+	 "zones and racks would be wrong. If no machine has a location, this is a note.",
 	 "orders 0 p STARTED 10 5kb 10.244.1.7 es-data-7     # no list has es-data-7",
-	 "Import the export that lists the machine, too, or add a row for it to a table for '--topology'."},
+	 "Add the export that lists the machine, or add a row for it to the '--topology' table."},
 	{"FL094", SEVERITY_ERROR, "machine not in the topology",
 	 "Every machine in an export used with 'from' must be a domain in the file's topology. This machine is not, or its "
 	 "name matches several domains. Exports often leave out machines that are down.",
@@ -424,8 +424,8 @@
 	 "Topic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,12\tIsr: 1     # no list has broker 12",
 	 "Add an export that contains it, or set it in the file."},
 	{"FL099", SEVERITY_WARNING, "partial export",
-	 "The export was filtered, is one page of several, has an error of its tool, lacks fields or the states of "
-	 "machines, or has settings of services with other names. Anything missing from it is not checked, and "
-	 "'faultline can' says yes only if the answer doesn't depend on it.",
+	 "The export was filtered, is one page of several, contains an error message, lacks fields "
+	 "or machine states, or has settings for differently named services. Anything missing from "
+	 "it is not checked, and 'faultline can' says yes only if the answer doesn't depend on it.",
 	 "kafka-topics.sh --describe --under-replicated-partitions",
 	 "Export it without the filter, or include all pages."},

@@ -293,7 +293,7 @@ static void run_compare(struct ui *ui)
 static void run_recovery_clock(struct ui *ui, int by)
 {
 	if (!why_move_moment(ui, by) && ui->explains_step)
-		ui_say(ui, "No other moment: nothing recovers later by itself.");
+		ui_say(ui, "No other moment: nothing else recovers automatically.");
 	else if (!ui->explains_step)
 		ui_say(ui, "The recovery clock is in the timeline: %s %s.", ui_press_word(ui, "press"),
 		       ui_key(ui, "timeline"));

@@ -429,7 +429,7 @@ static void word_sides(struct ui *ui, int wording)
 	        !leaders ? "accept writes" : two ? "have a leader" : "have leaders");
 	if (!leaders && wording < 3)
 		sb_add(&text, shard_semantics(ui->m, s->shard)->discards_side ?
-		                  ", and only those of one side are kept" :
+		                  ", and only one side's writes are kept" :
 		                  ", which are merged when the partition heals");
 	for (unsigned i = 0; leaders && i < s->count && wording < 3; i++)
 		sb_add_phrase(&text, ui->m, "%s{place %u} on side %u", i ? ", " : ": ", s->leaders[i], i + 1);

@@ -191,7 +191,8 @@ static void resolve_conflicts(struct diag_list *diags, struct ui_command *comman
 		const struct raw_preference *earlier = own_keys_of(said, other);
 		if (earlier && earlier < own)
 			diag_hint(diags,
-			          diag_error(diags, KEY_CONFLICT, own->value.pos, "'%s' is the key of %s, too",
+			          diag_error(diags, KEY_CONFLICT, own->value.pos, "'%s' is already the key "
+			                                                          "for %s",
 			                     own->value.text, other->name),
 			          "give %s another one, or none: '%s: []'", other->name, other->name);
 		if (earlier)

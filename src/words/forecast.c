@@ -209,7 +209,7 @@ static void add_data_loss(struct strbuf *sb, const struct service_change *c)
 	if (for_good)
 		sb_add(sb, s.one ? "permanently loses all data" : "permanently lose all data");
 	else if (is_down_already)
-		sb_add(sb, "its data becomes unreachable, too");
+		sb_add(sb, "its data also becomes unreachable");
 	else
 		sb_add(sb, s.one ? "goes offline" : "go offline");
 	if (!for_good && !is_down_already && !(c->delta.took.down | c->delta.took.read_only))

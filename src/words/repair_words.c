@@ -73,7 +73,7 @@ static void add_reason(struct strbuf *sb, const struct state *s, const struct re
 		add_system(sb, sv);
 	switch (g->wait) {
 	case WAITS_SYSTEM:
-		sb_add(sb, " replaces no replicas by itself");
+		sb_add(sb, " doesn't replace replicas automatically");
 		break;
 	case WAITS_UNKNOWN:
 		sb_add(sb, "set 'repair' to say how ");

@@ -309,7 +309,7 @@ def part_sources() -> Iterator[str]:
     """Leaves out sources without "Not imported", which have no commands of their own, and the usual import."""
     usual = re.compile(r"faultline import( [\w.-]+)+ -o cluster.yaml")
     for name, title in re.findall(r"^  (\S+) +([^:]+): ", run("import"), flags=re.M):
-        paragraphs = run("import", "--how", name).split("\n\nSettings that answers rest on")[0].rstrip("\n").split("\n\n")
+        paragraphs = run("import", "--how", name).split("\n\nAssumed settings")[0].rstrip("\n").split("\n\n")
         missing = re.match(r"Not imported: (.*)", paragraphs[-1], flags=re.S)
         if missing:
             yield from ["### " + title, "```", *(line for line in paragraphs[0].split("\n") if not usual.fullmatch(line)), "```"]

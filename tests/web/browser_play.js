@@ -112,7 +112,7 @@ include: shared/zones.yaml
 services: {Pay: {system: etcd, replicas: [m1, m2, m3]}}
 `];
     await drop(page, [main]);
-    await expect(page, `${textOf('findings')}.includes("drop this file on the page, too")`, true);
+    await expect(page, `${textOf('findings')}.includes("also drop this file on the page")`, true);
     await drop(page, [['zones.yaml', `faultline: 1
 levels: [zone, machine]
 topology: {A: [m1, m2], B: [m3]}

@@ -61,11 +61,11 @@ const struct command cuts_command = {
 	.summary = "list single points of failure and minimal cut sets",
 	.about =
 		"Lists minimal cut sets: sets of up to --max domains of any level whose simultaneous\n"
-		"failure breaks a shard, while no subset does. --max 1 lists single points of failure.\n"
-		"Text merges the shards of a service and lists the most harmful sets first; JSON lists\n"
-		"every shard. FILE can be '-' for standard input.\n\n"
-		"JSON has at most 10,000 sets of a shard. If there are more, 'listed' says so, and\n"
-		"'counts' has their number. CSV lists all of them.\n",
+		"failure breaks a shard, while no subset does. --max 1 lists single points of\n"
+		"failure. Text merges the shards of a service and lists the most harmful sets first;\n"
+		"JSON lists every shard. FILE can be '-' for standard input.\n\n"
+		"JSON lists at most 10,000 sets per shard; 'listed' shows whether there are more, and\n"
+		"'counts' gives the total. CSV lists all of them.\n",
 	.options = cuts_options,
 	.needs = NEEDS_ANALYSIS,
 	.check = require_one_file,

@@ -83,7 +83,7 @@ static int run(const struct invocation *in)
 
 static const struct option_row explain_options[] = {
 	OPTION_ROW(0, "commands", OPTION_FLAG, commands,
-	           .help = "only print a script that shows the real values of assumed settings"),
+	           .help = "print only a script that reads the assumed settings from the real cluster"),
 	OPTIONS_END,
 };
 

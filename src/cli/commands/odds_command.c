@@ -92,10 +92,11 @@ const struct command odds_command = {
 		"Computes, for every shard, the probability of losing writes, reads or data, from the\n"
 		"domains' failure rates ('down', or 'mtbf' and 'mttr'). Domains fail independently.\n"
 		"Results are exact for most shards with up to 16 locations, including those of\n"
-		"dependencies. Others can be an interval. Also ranks domains by importance: how much an\n"
-		"outage-free domain would help. FILE can be '-' for standard input.\n\n"
-		"With --kill N and --level, computes the probability of data loss when N random domains\n"
-		"of that level fail at the same time.\n\n"
+		"dependencies. For other shards, the result may be an interval. Also ranks domains by\n"
+		"importance: how much an outage-free domain would help. FILE can be '-' for standard\n"
+		"input.\n\n"
+		"With --kill N and --level, computes the probability of data loss when N random\n"
+		"domains of that level fail at the same time.\n\n"
 		"  faultline odds cluster.yaml --after \"kill us-east-1a\"\n"
 		"  faultline odds cluster.yaml --kill 3 --level node\n",
 	.options = odds_options,

@@ -22,7 +22,7 @@ const struct command rules_command = {
 	.topic = TOPIC_REFERENCE,
 	.summary = "list the codes of all findings",
 	.about =
-		"Lists every code with its usual severity.\n",
+		"Lists every finding code with its default severity.\n",
 	.options = rules_options,
 	.run = run,
 };

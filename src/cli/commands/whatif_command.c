@@ -20,7 +20,8 @@ static const struct option_row whatif_options[] = {
 	OPTION_ROW(0, "against", OPTION_TEXT, against, .argument = "ACTIONS",
 	           .help = "compare with the state after these actions or this scenario"),
 	NODES_ROW,
-	OPTION_ROW(0, "steps", OPTION_FLAG, steps, .help = "with JSON: the state after each step, too"),
+	OPTION_ROW(0, "steps", OPTION_FLAG, steps, .help = "with JSON: include the state after each "
+	                                                   "step"),
 	OPTION_ROW(0, "verbose", OPTION_FLAG, verbose,
 	           .help = "explain each step in detail, with the RPO and RTO of every service"),
 	COLOUR_ROW,

@@ -135,14 +135,14 @@ const struct command worst_command = {
 	.arguments = "FILE...",
 	.summary = "rank single or simultaneous failures by impact",
 	.about =
-		"Ranks sets of --size domains of one level by how many shards lose writes, reads or data\n"
-		"when they fail at the same time. Up to size 2, all sets are evaluated, unless a remark\n"
-		"says otherwise. Larger sets extend the best smaller ones, so there may be a worse one.\n"
-		"FILE can be '-' for standard input.\n\n"
+		"Ranks sets of --size domains of one level by how many shards lose writes, reads or\n"
+		"data when they fail at the same time. Up to size 2, all sets are evaluated, unless a\n"
+		"remark says otherwise. Larger sets extend the best smaller ones, so there may be a\n"
+		"worse one. FILE can be '-' for standard input.\n\n"
 		"For single failures, it also names the services that can't write because they need\n"
 		"another one that stops or fails over.\n\n"
-		"Below the table, it says for each level of 'survive' which failure, if any, puts the\n"
-		"most leaders on one machine, or the most load if that is known.\n\n"
+		"For each level in 'survive', it also reports the failure that puts the most leaders\n"
+		"on one machine, or the most load if loads are known.\n\n"
 		"With --slow, ranks domains by the effect of slowing them down instead.\n",
 	.options = worst_options,
 	.needs = NEEDS_ANALYSIS,

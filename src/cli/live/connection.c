@@ -634,7 +634,7 @@ int connection_open(struct connection *ret, const struct connection_request *req
 		                               name, near);
 	} else if (!f.system.all.len) {
 		status = report_argument_error(
-			"'%s' is no running system; 'faultline import --how %s' shows how to use it", name,
+			"'%s' is not a system to connect to; 'faultline import --how %s' shows how to use it", name,
 			name);
 	} else {
 		status = fill_in(&f);

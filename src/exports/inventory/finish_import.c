@@ -470,7 +470,8 @@ static void find_needed_store(struct inventory *inv, const struct needed_store *
 		add_needs(inv, store->kind, found, mode);
 	else /* the loader raises the doubt, from what the system assumes */
 		diag_add(inv->diags, NOTE_SKIPPED, SEVERITY_NOTE, store->pos,
-		         "the consensus store that elects the leader is missing: import it, too, and add 'needs: {etcd: read-only}'");
+		         "the consensus store that elects the leader is missing: import it and add "
+		         "'needs: {etcd: read-only}'");
 }
 
 /* ---- notes ---- */

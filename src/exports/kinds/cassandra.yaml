@@ -1,7 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: Cassandra
 tools: "nodetool cqlsh"
-about: ranges of a keyspace with their replicas, states and racks of nodes; Scylla and DataStax, too
+about: ranges of a keyspace with their replicas, states and racks of nodes; also Scylla and DataStax
 system: cassandra
 rest: scylladb
 service: keyspace

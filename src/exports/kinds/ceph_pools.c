@@ -13,9 +13,12 @@
 /* ---- rules, erasure code profiles and sites of pools ---- */
 
 static const char other_sites[] =
-	"[pool needs|pools need] copies in several places ('stretch set'), which is not judged: a system of one's own can ask for '1 in each dc'";
+	"[pool needs|pools need] copies in several places ('stretch set'), which is not checked: a "
+	"custom system can require '1 in each dc'";
 static const char unknown_sites[] =
-	"the cluster is in stretch mode, and what its two sites are is not told: read 'ceph osd dump' and 'ceph osd tree', too; or write 'system: ceph-stretch' and 'site: LEVEL' for its pools, and no 'min_size'";
+	"the cluster is in stretch mode, but its two sites are unknown: add the output of 'ceph osd "
+	"dump' and 'ceph osd tree', or give its pools 'system: ceph-stretch' and 'site: LEVEL' "
+	"without 'min_size'";
 
 /*
  * In stretch mode, a pool has two replicas in each of two sites, and needs one from both sites

@@ -46,7 +46,7 @@ how: |
     curl -s 'http://HOST:9200/_cat/nodes?format=json' > nodes.json
     faultline import shards.json attributes.json nodes.json -o cluster.yaml
   nodes.json adds the masters. If an attribute has another name than the level: --level az=zone_id
-  The tables of _cat/shards, _cat/nodes and _cat/nodeattrs are read, too, with any columns. Optional:
+  The _cat/shards, _cat/nodes and _cat/nodeattrs tables also work, with any columns. Optional:
     curl -s 'http://HOST:9200/_cat/allocation?format=json&bytes=b' > disks.json    how full the disks are
 
   Not imported: in-sync replicas, 'wait_for_active_shards', tiers, and new allocations.

@@ -33,7 +33,7 @@ how: |
 
   status.json adds which members were down, and which one leads. Members that don't answer are in its messages, so
   '2>&1' saves these, too. Without a quorum, --cluster can fail: use --endpoints=HOST1:2379,HOST2:2379,HOST3:2379.
-  'etcdctl endpoint health --cluster -w json' works, too. 'member list' calls a member started even if it is down.
+  'etcdctl endpoint health --cluster -w json' also works. 'member list' calls a member started even if it is down.
   With the status of a single endpoint, the others count as up. A member that never started has its ID as a name.
   For the locations of members, add --topology nodes.json (from 'kubectl get nodes -o json') or a table.
 

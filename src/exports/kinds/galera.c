@@ -174,7 +174,7 @@ static void add_configured_members(const struct galera *g, size_t members)
 
 static const struct doubt_form failed_members = {
 	.id = "failed-members", .reading = READING_NONE, .code = NOTE_GUESSED,
-	.text = "members that have failed disappear from the lists of Galera, so some may be missing",
+	.text = "failed members disappear from Galera's member list, so some may be missing",
 	.run = "mariadb -e \"SHOW VARIABLES LIKE 'wsrep_cluster_address'\"",
 	.message = "a member that fails disappears from these lists while the others have a quorum: check that all are in them",
 }, no_quorum = {

@@ -29,7 +29,7 @@ how: |
   hdfs dfsadmin -report > datanodes.txt
   faultline import blocks.txt datanodes.txt -o cluster.yaml
 
-  datanodes.txt adds the names of hosts, and the datanodes that were down. 'hdfs dfsadmin -printTopology' works, too.
+  datanodes.txt adds the names of hosts, and the datanodes that were down. 'hdfs dfsadmin -printTopology' also works.
   Blocks on the same datanodes are one shard with the name of the first block. For a shard for each block: --per block
   Erasure-coded blocks are a service for each policy.
   The namenodes are in neither output: add them as a service, with 'needs: {namenodes: down}'. Only if the report

@@ -23,7 +23,7 @@ how: |
   mongosh --quiet --eval 'EJSON.stringify(rs.status())' > status.json
   faultline import conf.json status.json -o cluster.yaml
 
-  status.json adds which members were down. What rs.conf() and rs.status() print in the shell can be copied, too.
+  status.json adds which members were down. You can also paste the shell output of rs.conf() and rs.status().
   Tags with the names of levels (dc, rack, zone) are levels.
 
   Not imported: the clients' write concern, and tags that are not levels.

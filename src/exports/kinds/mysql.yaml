@@ -30,7 +30,7 @@ how: |
   mysql -e 'SELECT * FROM performance_schema.replication_group_members' > members.txt
   faultline import members.txt -o cluster.yaml
 
-  Members that the group expelled are not in this table. MySQL Shell lists them, too:
+  Members that the group expelled are not in this table. MySQL Shell includes them:
     mysqlsh --uri USER@HOST -e 'print(dba.getCluster().status())' > status.json
 
-  Not imported: members that were expelled, except in the output of MySQL Shell.
+  Not imported: members that were expelled, except in MySQL Shell's output.

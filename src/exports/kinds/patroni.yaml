@@ -46,7 +46,7 @@ how: |
   as /etc/patroni/config.yml.
   The leader is elected in a consensus store, here etcd. The import adds it with 'needs: {etcd: read-only}'. For others,
   see 'faultline import --how consul' and 'faultline import --how zookeeper'.
-  A member that failed is missing in the output of Patroni after the 'ttl' (default: 30 s): check that all are in it.
-  The tables of 'patronictl list' and 'patronictl topology' are read, too.
+  A member that failed disappears from Patroni's output after the 'ttl' (default: 30 s), so check that all are listed.
+  The tables of 'patronictl list' and 'patronictl topology' also work.
 
   Not imported: members that failed longer ago than the 'ttl'.

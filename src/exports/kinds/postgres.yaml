@@ -22,7 +22,7 @@ how: |
   faultline import postgres-HOST.txt -o cluster.yaml
 
   Run it for each server, and import all files together. The primary alone is enough, but then a standby that is down is
-  missing. The output of 'SELECT * FROM pg_stat_replication' and of pg_stat_wal_receiver is read, too. The user needs the
+  missing. The output of 'SELECT * FROM pg_stat_replication' and of pg_stat_wal_receiver also works. The user needs the
   role pg_monitor. For passwords, psql reads ~/.pgpass.
 
   Not imported: standbys that are down, unless they are asked; delays; and locations.

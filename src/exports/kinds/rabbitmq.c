@@ -374,7 +374,7 @@ static void read_queue_json(struct reader *r)
 {
 	static const struct doubt_form pages = {
 		"pages", READING_MORE, "{file} is one page of the queues", .run = QUEUES_COMMAND,
-		.message = "this is one page of the queues: import the other pages, too",
+		.message = "this is only one page of the queue list: import all pages together",
 	};
 	struct list_page page = {.rows = read_queues(r, (struct slice){0})};
 	uint64_t number = 1, count = 1;

@@ -1,7 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: Redis
 tools: "redis-cli valkey-cli"
-about: shards of Redis Cluster, and primaries with their replicas from Sentinel; Valkey and KeyDB, too
+about: shards of Redis Cluster, and primaries with their replicas from Sentinel; also Valkey and KeyDB
 system: redis-cluster
 sentinel: redis-sentinel
 masters: redis-cluster-masters
@@ -42,6 +42,6 @@ how: |
     redis-cli -h SENTINEL -p 26379 SENTINEL REPLICAS NAME > replicas.txt
     faultline import masters.txt replicas.txt -o cluster.yaml
 
-  A master of Redis Cluster that failed keeps its slots until a replica replaces it. Until then, they serve nothing.
+  A failed Redis Cluster master keeps its slots until a replica replaces it. Until then, they serve nothing.
 
   Not imported: 'cluster-require-full-coverage', 'min-replicas-to-write', and the sentinels.

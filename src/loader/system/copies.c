@@ -415,7 +415,7 @@ static bool check_roles(struct loader *l, const struct service *s, const struct 
 			: error_at(l, CLASHING_KEYS, f->pos, "'%s: %s', but the replica on '%s' has the role "
 			           "'%s'", f->name, f->value, place, role_info[set->roles[i]].name);
 		add_hint(l, d, s->default_roles.n
-			? "list those of each shard, as in 'shards: {s1: [%s, %s]}'"
+			? "list each shard's machines, as in 'shards: {s1: [%s, %s]}'"
 			: "with fewer copies than machines, all of them are voters; "
 			  "otherwise, list the replicas of each shard under 'shards'",
 			shown(l, place_name(b->model, b->replicas.at[b->first_replica.at[s->first_shard]])),

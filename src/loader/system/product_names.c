@@ -133,7 +133,7 @@ static const struct { const char *names, *choices[MAX_CHOICES + 1]; } ambiguous_
 	  "redis-sentinel: a primary with replicas", "redis-cluster: shards with replicas"}},
 	{"nats", {"stateless: core NATS, which stores no messages", "nats-jetstream: streams"}},
 	{"orchestrator mha",
-	 {"raft: the nodes of Orchestrator, which MySQL needs with the mode 'freeze'",
+	 {"raft: the Orchestrator nodes, which MySQL needs with the mode 'freeze'",
 	  "mysql-semisync: MySQL with semi-synchronous replication",
 	  "primary-standby: asynchronous MySQL, with 'failover: auto'"}},
 };

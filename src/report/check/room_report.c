@@ -49,7 +49,7 @@ void room_text(FILE *out, const char *file, const struct room_report *room)
 		fprintf(out, "pods without a request for CPU or memory: %u of %u; these need more room than is shown\n",
 		        room->without_requests, room->pods);
 	if (room->missing_pods)
-		fprintf(out, "%s; other pods need room, too\n", room->missing_pods);
+		fprintf(out, "%s; other pods also need room\n", room->missing_pods);
 }
 
 void room_json(struct json *j, const struct room_report *room)

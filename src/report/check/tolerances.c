@@ -170,7 +170,7 @@ static void print_without_system(FILE *out, const struct model *m)
 	}
 	if (with_standbys.len) {
 		sb_add_names(&line, with_standbys.at, NAMES_SHOWN, with_standbys.len);
-		fprintf(out, "  (%s %s no 'system': standbys take over by themselves; if a person\n"
+		fprintf(out, "  (%s %s no 'system': standbys take over automatically; if a person\n"
 		        "  promotes them, set primary-standby)\n", sb_text(&line),
 		        with_standbys.len == 1 ? "has" : "have");
 		sb_clear(&line);

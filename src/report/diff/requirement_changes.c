@@ -217,7 +217,7 @@ static void compare_load(struct diff *d, const uint32_t services[DIFF_SIDES], en
 			                         (struct file_level){side, goal->level});
 		if (included)
 			continue;
-		c.at[side] = arena_printf(&d->arena, "%s with a load of at most %g %%", level,
+		c.at[side] = arena_printf(&d->arena, "%s with a load of at most %g%%", level,
 		                          100 * goal->most);
 		vec_push(&d->goals, c);
 	}

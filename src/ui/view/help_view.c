@@ -108,7 +108,7 @@ static const struct help_row help_words[] = {
 	WORD(INK_STRONG, "no spare left", "one more failure can stop it"),
 	WORD(INK_STRONG, "read-only", "too few replicas to write; reads work"),
 	WORD(INK_STRONG, "recent writes", "confirmed, but not on every replica yet"),
-	WORD(INK_STRONG, "pauses", "stops for a while, recovers by itself"),
+	WORD(INK_STRONG, "pauses", "stops briefly, recovers automatically"),
 };
 
 /* ---- a row ---- */
@@ -279,7 +279,7 @@ static const char *const condition_meanings[CONDITIONS] = {
 
 static const struct { enum text_style ink; const char *word, *meaning; } glossary[] = {
 	{INK_KILLED, "DEAD", "a box that failed: it stopped without warning"},
-	{INK_DRAINED, "SHUT DOWN", "shut down in order: writes are saved, and no replica moves"},
+	{INK_DRAINED, "SHUT DOWN", "shut down cleanly: writes are saved, and no replica moves"},
 	{INK_CUT, "CUT OFF", "up, but without a network connection to the rest"},
 	{INK_CUT, "LINK CUT", "up, but can't reach one of the others"},
 	{INK_STRONG, "120%", "up, but it must carry more than it can, because others failed"},
@@ -291,7 +291,7 @@ static const struct { enum text_style ink; const char *word, *meaning; } glossar
 	{INK_STRONG, "RTO", "how long no writes are accepted"},
 	{INK_STRONG, "leader", "the replica that accepts writes and sends them to the others"},
 	{INK_STRONG, "replica", "has the data, and a vote for the next leader"},
-	{INK_STRONG, "witness", "has a vote, but no data; an arbiter, too"},
+	{INK_STRONG, "witness", "votes, but has no data (also an arbiter)"},
 	{INK_STRONG, "learner", "has the data, but no vote"},
 	{INK_STRONG, "standby", "follows the leader, and can be promoted in its place"},
 	{INK_STRONG, "in sync", "has every confirmed write"},

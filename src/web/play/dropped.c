@@ -93,7 +93,7 @@ static bool read_dropped(void *context, const char *parent, const char *written,
 	CLEANUP(free_pointer) char *path = path_simplified(sb_text(&joined));
 	const struct dropped *d = find_dropped(path);
 	if (!d) {
-		*ret_why = "drop this file on the page, too";
+		*ret_why = "also drop this file on the page";
 		return false;
 	}
 	sb_add(ret_name, d->name);

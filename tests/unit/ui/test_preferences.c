@@ -102,7 +102,7 @@ static void mistakes__are_told_at_their_place(void **state)
 	assert_wrong("keys: {matrix: Entr}\n",
 	             "1:16: 'Entr' is no key (a character, ^R, or a name that 'faultline keys' has: Enter, PgUp)");
 	assert_wrong("keys: {matrix: M, undo: M}\n",
-	             "1:25: 'M' is the key of matrix, too (give matrix another one, or none: 'matrix: []')");
+	             "1:25: 'M' is already the key for matrix (give matrix another one, or none: 'matrix: []')");
 }
 
 /* If there is any error, no key changes. */
