@@ -15,6 +15,7 @@ Without --accept, fails if a part is outdated. The parts:
     tables                the tables of `faultline sql`                         (mdoc)
     page FILE [HEADING]   a Markdown page, or one section of it                 (mdoc)
     comparisons           systems that were compared with real clusters         (Markdown)
+    lab-total             the totals of these comparisons, as a sentence        (Markdown)
     keys NAME [but NAME]  the keys of a mapping, from the JSON Schemas          (Markdown)
     limits                what a file can have, from constants of the code      (Markdown)
     sources               the commands for each source of `import`              (Markdown)
@@ -305,6 +306,13 @@ def part_comparisons() -> Iterator[str]:
         yield from ("- %s: %s" % (", ".join(systems), text) for text, systems in differences.items())
 
 
+def part_lab_total() -> Iterator[str]:
+    total = search(r"^\| Total \| \| (.*) \|$", "\n".join(part_comparisons()))[1]
+    steps, agree, optimistic, pessimistic = map(int, total.split(" | "))
+    yield f"The forecast matched in {agree:,} of {steps:,} steps ({agree / steps:.0%})."
+    yield f"It was too optimistic in {optimistic:,}, and too pessimistic in {pessimistic:,}."
+
+
 def part_sources() -> Iterator[str]:
     """Leaves out sources without "Not imported", which have no commands of their own, and the usual import."""
     usual = re.compile(r"faultline import( [\w.-]+)+ -o cluster.yaml")
@@ -451,7 +459,7 @@ def part_limits() -> Iterator[str]:
 
 PARTS: Dict[str, Callable[..., Iterator[str]]] = {"synopsis": part_synopsis, "commands": part_commands, "tables": part_tables, "page": page,
          "comparisons": part_comparisons, "keys": part_keys, "limits": part_limits,
-         "sources": part_sources,
+         "sources": part_sources, "lab-total": part_lab_total,
          "read-clusters": part_read_clusters, "json-commands": part_json_commands, "members": part_members, "options": part_options, "takes": part_takes, "starts-as-found": part_starts_as_found}
 
 
