@@ -39,6 +39,7 @@ struct kind;
 struct found_doubt {
 	const struct doubt_form *form;
 	const struct kind *kind;      /* NULL if it is about all exports */
+	const char *relative;         /* of that kind, for {title}; or NULL */
 	uint32_t kind_bit;            /* as in found_machine.up_for; only set by readers */
 	const char *file, *detail;    /* of its first occurrence; can be NULL */
 	struct src_pos pos;

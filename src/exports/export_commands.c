@@ -142,7 +142,8 @@ bool export_commands_read(const char *name, struct export_commands *ret)
 		one.address = find_for_line(kind, "address", one.line, &len);
 		one.options_at = one.address ? len : one.options_at;
 		one.once = find_for_line(kind, "once", one.line, &len) != NULL;
-		one.instead = text_of_kind(kind->name, "instead", one.file);
+		one.instead = text_of_kind(kind->name, "instead", one.line);
+		one.instead = one.instead ? one.instead : text_of_kind(kind->name, "instead", one.file);
 		one.optional = text_of_kind(kind->name, "optional", one.file) != NULL;
 		if (one.instead && is_for_parts(kind, one.file)) {
 			one.list_parts = text_of_kind(kind->name, "parts", "list");
@@ -154,7 +155,7 @@ bool export_commands_read(const char *name, struct export_commands *ret)
 	}
 	if (kind) {
 		ret->kind = kind->name;
-		ret->title = text_of_kind(kind->name, "title", NULL);
+		ret->title = title_of_kind(kind, name);
 		ret->system = text_of_kind(kind->name, "system", NULL);
 		ret->variable = text_of_kind(kind->name, "variable", NULL);
 		ret->port = text_of_kind(kind->name, "port", NULL);

@@ -28,17 +28,19 @@ struct exporting {
 	bool has_skipped;            /* `skipped` is set */
 	struct output skipped;       /* the first output that was not read */
 	struct strbuf titles;
-	const struct kind *kind;     /* kind of the last output that was read */
+	const char *last_system;     /* title of the last output that was read */
 };
 
 /* ---- messages ---- */
 
-/* Returns a title such as "Kafka, kafka-topics --describe". */
-static char *title_of(struct known_format f, struct arena *arena)
+/* Returns a title such as "Kafka, kafka-topics --describe". `relative` can be NULL. */
+static char *title_of(struct known_format f, const char *relative, struct arena *arena)
 {
-	const char *system = text_of_kind(f.kind->name, "title", NULL);
-	const char *printer = text_of_kind(f.kind->name, "shapes", f.shape->name);
+	const char *system = title_of_kind(f.kind, relative);
+	const char *key = relative ? arena_printf(arena, "%s %s", relative, f.shape->name) : NULL;
+	const char *printer = key ? text_of_kind(f.kind->name, "shapes", key) : NULL;
 
+	printer = printer ? printer : text_of_kind(f.kind->name, "shapes", f.shape->name);
 	return arena_printf(arena, "%s%s%s", system ? system : f.kind->name, printer ? ", " : "",
 	                    printer ? printer : "");
 }
@@ -366,7 +368,7 @@ static void report_skipped(struct exporting *x)
 	const char *what = "JSON that is in none of the known formats";
 
 	if (f.shape)
-		what = arena_printf(&inv->arena, "the output of %s: %s", title_of(f, &inv->arena),
+		what = arena_printf(&inv->arena, "the output of %s: %s", title_of(f, NULL, &inv->arena),
 		                    f.shape->read ? "only the kind that was asked for is read" :
 		                                    text_of_kind(f.kind->name, "refused", f.shape->name));
 	add_doubt(inv, (struct found_doubt){
@@ -397,9 +399,9 @@ static void report_unread(struct exporting *x)
 static void add_export_title(struct exporting *x, struct known_format f)
 {
 	struct inventory *inv = x->r.inv;
-	char *title = title_of(f, &inv->arena), *printer = strstr(title, ", ");
-	const char *system = kind_text(&x->r, "title");
-	bool again = x->kind == f.kind && printer;
+	char *title = title_of(f, x->r.relative, &inv->arena), *printer = strstr(title, ", ");
+	const char *system = title_of_kind(f.kind, x->r.relative);
+	bool again = x->last_system == system && printer;
 
 	if (!x->e->title) {
 		x->e->system = system ? system : f.kind->name;
@@ -407,7 +409,7 @@ static void add_export_title(struct exporting *x, struct known_format f)
 	}
 	if (!strstr(sb_text(&x->titles), again ? printer + 2 : title))
 		sb_addf(&x->titles, "%s%s", x->titles.len ? " and " : "", again ? printer + 2 : title);
-	x->kind = f.kind;
+	x->last_system = system;
 	x->e->title = arena_strdup(&inv->arena, sb_text(&x->titles));
 }
 
@@ -429,7 +431,7 @@ static void begin_output(struct exporting *x, struct known_format f, struct slic
 	r->kind = f.kind;
 	r->shape = f.shape;
 	r->text = text;
-	r->unnamed = NULL;
+	r->unnamed = r->relative = NULL;
 	r->json = json;
 	jr_init(json, text, &r->inv->arena);
 	json->shell = kind_text(r, "json");
@@ -439,7 +441,6 @@ static void begin_output(struct exporting *x, struct known_format f, struct slic
 		.kind_bit = bit_of_kind(f.kind), .file = r->file,
 	});
 	x->read = true;
-	add_export_title(x, f);
 }
 
 static bool is_requested_format(const char *wanted, struct known_format f)
@@ -555,6 +556,7 @@ static void call_reader(struct exporting *x, struct known_format f, struct slice
 
 	begin_output(x, f, text, json);
 	f.shape->read(r);
+	add_export_title(x, f);
 	if (f.shape->form == FORM_JSON) {
 		while (!json->done && !json->fault) /* skip what the reader didn't read */
 			jr_next(json);
@@ -566,6 +568,7 @@ static void call_reader(struct exporting *x, struct known_format f, struct slice
 	check_required_fields(r, text);
 	struct read_output *o = &r->inv->work->sources.at[r->source];
 	o->text = text;
+	o->relative = r->relative;
 	o->pos = locate_text(&r->locator, first_line(text));
 	o->unread = f.shape->form == FORM_TEXT &&
 	            mentions == r->inv->work->mentions + r->inv->replicas.len &&

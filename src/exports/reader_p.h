@@ -84,6 +84,8 @@ struct reader {
 	bool endless;
 	/* name for services without one; NULL: not looked up yet */
 	const char *unnamed;
+	/* set by a reader if the output is that of one of the kind's `relatives`, such as "nomad" */
+	const char *relative;
 };
 
 /* Reads the whole value of `r->json`, with fields as for jr_read(). */
@@ -106,6 +108,13 @@ static inline const char *kind_subtext(const struct reader *r, const char *key, 
 static inline const char *kind_text(const struct reader *r, const char *key)
 {
 	return kind_subtext(r, key, NULL);
+}
+/* Returns the title of a kind, or that of `relative` if this isn't NULL and has its own. */
+static inline const char *title_of_kind(const struct kind *kind, const char *relative)
+{
+	const char *own = relative ? text_of_kind(kind->name, "titles", relative) : NULL;
+
+	return own ? own : text_of_kind(kind->name, "title", NULL);
 }
 /* Reports an error in the export. Reading can continue, but nothing is imported. */
 __attribute__((format(printf, 4, 5)))
@@ -221,6 +230,14 @@ uint32_t inv_machine_at_address(struct reader *r, struct slice address, struct s
 /* Sets the host that a machine runs on, without its port and the brackets of IPv6. */
 void inv_set_host(struct reader *r, uint32_t machine, struct slice host);
 void inv_set_flags(struct reader *r, uint32_t machine, unsigned flags);
+/* Returns an array with NOTHING for each machine. The caller frees it. */
+uint32_t *inv_new_machine_map(const struct reader *r);
+/*
+ * Joins machines that exports have under two names, for functions of inv_call_at_end(). Each
+ * machine i hands its replicas, states and labels over to same[i], unless that is NOTHING, and its
+ * name becomes an ID. Following `same` must not lead in a circle.
+ */
+void inv_join_machines(struct reader *r, const uint32_t *same);
 /*
  * Adds a pod that runs on a machine. inv_pod_name() adds its names. If other exports use one, they
  * mean a member on that machine. `service` is the one whose replica the pod is, or NOTHING.

@@ -137,7 +137,7 @@ static size_t add_placeholder(struct strbuf *sb, const struct inventory *inv,
 	else if (slice_begins(rest, "{file}"))
 		value = d->file ? path_file_name(d->file) : "the output";
 	else if (slice_begins(rest, "{title}"))
-		value = d->kind ? text_of_kind(d->kind->name, "title", NULL) : NULL;
+		value = d->kind ? title_of_kind(d->kind, d->relative) : NULL;
 	else if (slice_begins(rest, "{detail}"))
 		value = d->detail;
 	else

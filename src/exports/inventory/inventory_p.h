@@ -52,6 +52,7 @@ struct unplaced_disk { /* see inv_add_disk() */
 struct read_output { /* an output that was read; see reader.source */
 	const struct kind *kind;
 	const struct export_shape *shape;
+	const char *relative; /* see struct reader */
 	uint32_t kind_bit; /* the same for all outputs of its kind */
 	const char *file;
 	struct slice text;

@@ -175,7 +175,7 @@ static void doubt_states_of_kind(struct inventory *inv, const struct read_output
 			continue;
 		struct found_doubt *d = add_doubt(inv, (struct found_doubt){
 			.form = none ? &states_not_shown : &not_listed, .kind = o->kind,
-			.pos = none ? stateless->pos : m->pos,
+			.pos = none ? stateless->pos : m->pos, .relative = none ? stateless->relative : NULL,
 		});
 
 		vec_push(&d->machines, i);
@@ -230,7 +230,7 @@ void inventory_report_unknown_states(const struct inventory *inv,
 		diag_add(diags, NOTE_INCOMPLETE, inv->options.in_file ? SEVERITY_NOTE : SEVERITY_WARNING,
 		         o->pos,
 		         "machines of %s that were down can count as up; this shows their states: %s",
-		         text_of_kind(o->kind->name, "title", NULL), states);
+		         title_of_kind(o->kind, o->relative), states);
 		reported = o->kind;
 	}
 }

@@ -7,11 +7,19 @@
 #include "exports/reader_p.h"
 #include "exports/text_table_p.h"
 
-struct left_server { struct left_server *next; struct slice name; };
+struct listed_server { /* a server in a list of members */
+	struct listed_server *next;
+	uint32_t machine;
+	uint32_t shard; /* in a list with several Raft groups; otherwise NOTHING */
+	/* if its name ends with its datacenter or region: that, and the name before it */
+	struct slice place, local_name;
+	struct slice host;
+	bool has_left;
+};
 
 struct consul { /* what all exports show */
 	bool has_leader;
-	struct left_server *left;
+	struct listed_server *servers;
 };
 
 static struct consul *consul_data(struct reader *r)
@@ -28,6 +36,7 @@ static uint32_t service_of_product(struct reader *r, const char *product, struct
 
 	if (product)
 		r->inv->services.at[service].system = kind_text(r, product);
+	r->relative = product;
 	return service;
 }
 
@@ -149,6 +158,7 @@ static void read_autopilot_server(struct jr *j, void *target)
 	uint32_t service = inv_service(r, slice_of("vault"), where), machine = inv_machine(r, id, where);
 	r->inv->services.at[service].single = true;
 	r->inv->services.at[service].system = kind_text(r, "vault");
+	r->relative = "vault";
 	inv_set_host(r, machine, address);
 	inv_state_word(r, machine, healthy, where);
 	if (!slice_is_any(status, "leader|voter|non-voter|staging"))
@@ -284,28 +294,110 @@ static struct slice raft_group_suffix(const struct member *m)
 	       place : (struct slice){0};
 }
 
-/* A server that has left is probably down if the peers still list it. */
-static void finish_left_servers(struct reader *r)
+/* Returns the machine that a server of the WAN is in its own datacenter's lists, or NOTHING. */
+static uint32_t local_machine(struct reader *r, const struct listed_server *s)
 {
-	static const struct doubt_form left = {
-		.id = "left", .reading = READING_STATE, .starts_down = true, .message = "",
-		.text = "{machines} [has|have] left the cluster, but [is|are] still among the peers",
-	};
+	uint32_t local = s->place.len ? machine_named(r->inv, s->local_name) : NOTHING;
 
-	for (const struct left_server *s = consul_data(r)->left; s; s = s->next) {
-		uint32_t machine = machine_named(r->inv, s->name);
+	if (local == NOTHING)
+		return NOTHING;
+	const char *host = r->inv->machines.at[local].host;
+	if (host)
+		return slice_is(s->host, host) ? local : NOTHING;
+	const struct found_label *dc =
+		find_machine_label(r->inv, local, inv_unordered_level(r, slice_of("dc")));
+	return dc && slice_is(s->place, dc->value) ? local : NOTHING;
+}
 
-		if (machine != NOTHING && (r->inv->machines.at[machine].flags & FOUND_HAS_REPLICAS))
-			inv_doubt_seen_machine(r, &left, machine);
+/* "srv1" among the peers and "srv1.paris" in the WAN are one server, with the longer name. */
+static void join_local_names(struct reader *r)
+{
+	CLEANUP(free_pointer) uint32_t *same = inv_new_machine_map(r);
+
+	for (const struct listed_server *s = consul_data(r)->servers; s; s = s->next) {
+		uint32_t local = local_machine(r, s);
+
+		if (local != NOTHING)
+			same[local] = s->machine;
+	}
+	inv_join_machines(r, same);
+	for (struct listed_server *s = consul_data(r)->servers; s; s = s->next)
+		while (same[s->machine] != NOTHING)
+			s->machine = same[s->machine];
+}
+
+/* Gives the peers of a datacenter or region its name, so that they replace its list of members. */
+static void name_raft_groups(struct reader *r)
+{
+	struct inventory *inv = r->inv;
+	CLEANUP(free_pointer) uint32_t *listed_in = inv_new_machine_map(r);
+
+	for (const struct listed_server *s = consul_data(r)->servers; s; s = s->next)
+		if (s->shard != NOTHING)
+			listed_in[s->machine] = s->shard;
+	gather_replicas(inv);
+	for (size_t g = 0; g < inv->shards.len; g++) {
+		struct found_shard *shard = &inv->shards.at[g];
+
+		for (uint32_t i = shard->first; i < end_of_replicas(inv, g); i++) {
+			uint32_t listed = listed_in[inv->replicas.at[i].machine];
+
+			if (listed == NOTHING || inv->shards.at[listed].service != shard->service)
+				continue;
+			shard->name = inv->shards.at[listed].name;
+			inv->services.at[shard->service].single = false;
+		}
 	}
 }
 
-static void remember_left_server(struct reader *r, struct slice name)
+/* The autopilot removes a server that has crashed, and it then looks like one that has left. */
+static void doubt_left_servers(struct reader *r)
 {
-	const struct left_server server = {.next = consul_data(r)->left, .name = name};
+	static const struct doubt_form among_peers = {
+		.id = "left", .reading = READING_STATE, .starts_down = true, .message = "",
+		.text = "{machines} [has|have] left the cluster, but [is|are] still among the peers",
+	}, removed = {
+		.id = "removed", .reading = READING_STATE, .starts_down = true,
+		.text = "{machines} [has|have] crashed or left the cluster, and no longer [votes|vote]",
+		.fix = "start such a server again, or forget it with 'force-leave -prune'",
+	};
 
-	consul_data(r)->left = arena_copy(&r->inv->arena, &server, sizeof(server));
-	inv_call_at_end(r, finish_left_servers);
+	for (const struct listed_server *s = consul_data(r)->servers; s; s = s->next) {
+		bool is_peer = r->inv->machines.at[s->machine].flags & FOUND_HAS_REPLICAS;
+
+		if (s->has_left)
+			inv_doubt_seen_machine(r, is_peer ? &among_peers : &removed, s->machine);
+	}
+}
+
+static void finish_members(struct reader *r)
+{
+	join_local_names(r);
+	name_raft_groups(r);
+	doubt_left_servers(r);
+}
+
+static void remember_server(struct reader *r, const struct member *m, uint32_t machine,
+                            bool several)
+{
+	struct slice place = raft_group_suffix(m);
+	const struct listed_server server = {
+		.next = consul_data(r)->servers, .machine = machine, .shard = several ? m->shard : NOTHING,
+		.place = place, .local_name = {m->name.at, m->name.len - place.len - 1},
+		.host = host_of(m->address), .has_left = slice_is(m->status, "left"),
+	};
+
+	consul_data(r)->servers = arena_copy(&r->inv->arena, &server, sizeof(server));
+	inv_call_at_end(r, finish_members);
+}
+
+static void add_member(struct reader *r, const struct member *m, uint32_t machine)
+{
+	inv_mark_inexact(r, m->shard);
+	inv_set_host(r, machine, m->address);
+	inv_state_word(r, machine, m->status, m->where);
+	inv_add_replica(r, m->shard, machine, m->is_read_replica ? ROLE_LEARNER : ROLE_VOTER,
+	                m->leads ? 0 : 1);
 }
 
 static void read_member_table(struct reader *r)
@@ -314,7 +406,7 @@ static void read_member_table(struct reader *r)
 	bool has_leaders = read_member_rows(r, &members);
 	const char *product = members.len && members.at->region.len ? "nomad" : NULL;
 
-	/* Add the servers. Skip clients, which have no data, and members that left. */
+	/* Add the servers. Skip clients, which have no data. */
 	bool several = false;
 	VEC_EACH(m, &members)
 		several |= !slice_equal(raft_group_suffix(m), raft_group_suffix(members.at));
@@ -325,18 +417,14 @@ static void read_member_table(struct reader *r)
 	VEC_EACH(m, &members) {
 		if (!slice_is(m->type, "server"))
 			continue;
-		if (slice_is(m->status, "left")) {
-			remember_left_server(r, m->name);
-			continue;
-		}
 		uint32_t machine = inv_machine(r, m->name, m->where);
-		m->shard = several ? inv_shard(r, service, raft_group_suffix(m), m->where) : only;
-		inv_mark_inexact(r, m->shard);
-		inv_set_host(r, machine, m->address);
 		inv_add_label(r, machine, dc, m->dc);
-		inv_state_word(r, machine, m->status, m->where);
-		inv_add_replica(r, m->shard, machine, m->is_read_replica ? ROLE_LEARNER : ROLE_VOTER,
-		                m->leads ? 0 : 1);
+		/* one that has left has no vote, and another one can have its address by now */
+		if (!slice_is(m->status, "left")) {
+			m->shard = several ? inv_shard(r, service, raft_group_suffix(m), m->where) : only;
+			add_member(r, m, machine);
+		}
+		remember_server(r, m, machine, several);
 	}
 	VEC_EACH(m, &members)
 		if (m->shard != NOTHING && has_leaders)

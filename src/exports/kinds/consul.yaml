@@ -1,5 +1,9 @@
 # docs/dev/importers.md describes the keys.
 title: Consul
+titles:
+  nomad: Nomad
+  vault: Vault
+  openbao: OpenBao
 tools: "consul nomad vault"
 about: the servers, from the Raft peers or the members; also Nomad and Vault
 system: consul
@@ -15,6 +19,7 @@ shapes:
   vault: vault operator raft list-peers
   autopilot: vault operator raft autopilot state
   members: consul members
+  nomad members: nomad server members
   agents: /v1/agent/members
   leaderless: the error without a leader
 again:
@@ -31,6 +36,9 @@ address:
   nomad server members: "-address=http://HOST:4646"
   vault operator raft autopilot state: "-address=https://HOST:8200"
   bao operator raft autopilot state: "-address=https://HOST:8200"
+instead:
+  consul operator raft list-peers: consul operator raft list-peers -stale
+  nomad operator raft list-peers: nomad operator raft list-peers -stale
 variants:
   nomad: |
     nomad operator raft list-peers > peers.txt
@@ -47,7 +55,8 @@ how: |
   consul members > members.txt
   faultline import peers.txt members.txt -o cluster.yaml
 
-  members.txt adds datacenters, and which servers were down.
+  members.txt adds datacenters, and which servers were down. Without a leader, add -stale to the first command.
+  'consul members -wan' adds the other datacenters, but it can show a failed one as alive for a minute or more.
   For Nomad, use 'nomad operator raft list-peers' and 'nomad server members', for Vault 'vault operator raft
   autopilot state -format=json'.
 

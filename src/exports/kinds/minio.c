@@ -1,11 +1,12 @@
 /*
  * minio - reads the drives of a deployment. Each erasure set becomes a shard, because an
- * object is in a single set.
+ * object is in a single set. Sites that replicate each other are another service.
  *
  * Drives are added after the whole text was read. Some releases don't print the set of drives whose
  * server is offline, and the names of drives depend on all others.
  */
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
@@ -29,6 +30,25 @@ struct minio_info {
 	VEC(struct minio_drive) all;
 	struct slice endpoint, state, list; /* for the current server; list: position of its drives */
 };
+
+struct deployment { /* one that an output describes, or that it lists as a site */
+	struct deployment *next;
+	const char *id;
+	const char *site; /* NULL if `source` has its drives */
+	uint16_t source;
+};
+
+static struct deployment **deployments(struct reader *r)
+{
+	return inv_kind_memory(r, sizeof(struct deployment *));
+}
+
+static void add_deployment(struct reader *r, struct deployment one)
+{
+	one.next = *deployments(r);
+	one.source = r->source;
+	*deployments(r) = arena_copy(&r->inv->arena, &one, sizeof(one));
+}
 
 /* ---- drives ---- */
 
@@ -201,19 +221,86 @@ static void read_info(struct reader *r)
 	struct minio_info info = {
 		.r = r, .service = inv_service(r, (struct slice){0}, r->text), .parity = UINT64_MAX,
 	};
+	struct slice id = {0};
 
 	read_json(r, &info, {"info.servers[]", .call = read_minio_server},
+	          {"info.deploymentID", .text = &id},
 	          {"info.backend.standardSCParity", .number = &info.parity},
 	          {"info.backend.totalSets[]", .numbers = &info.sets},
 	          {"info.backend.totalDrivesPerSet[]", .numbers = &info.sizes});
+	if (id.len)
+		add_deployment(r, (struct deployment){.id = inv_copy_text(r, id)});
 	add_drives(&info);
 	set_data_drives(&info);
 	free_all(info.all.at, info.sets.at, info.sizes.at);
 }
 
+/* ---- site replication ---- */
+
+/* A site is one machine, because the output has only its address, such as a load balancer's. */
+static void read_site(struct jr *j, void *target)
+{
+	static const struct doubt_form no_states = {
+		.id = "sites", .reading = READING_STATE,
+		.text = "{file} doesn't show whether {machines} [is|are] up",
+		.fix = "see 'mc admin replicate status ALIAS'",
+	};
+	struct reader *r = target;
+	struct slice where = j->token, name = {0}, endpoint = {0}, id = {0};
+
+	jr_read(j, NULL, {"name", .text = &name}, {"endpoint", .text = &endpoint},
+	        {"deploymentID", .text = &id});
+	if (!name.len) {
+		jr_fail(j, where, "a site must have 'name'");
+		return;
+	}
+	uint32_t service = inv_service(r, slice_of("sites"), where);
+	uint32_t shard = inv_shard(r, service, slice_of("sites"), where);
+	uint32_t machine = inv_machine(r, inv_printf(r, "%.*s-site", SLICE_ARGS(name)), where);
+
+	r->inv->services.at[service].single = true;
+	inv_set_system(r, shard, "sites");
+	inv_add_label(r, machine, inv_level(r, slice_of("site")), name);
+	inv_add_label(r, machine, inv_level(r, slice_of("host")), host_of(endpoint));
+	inv_doubt_machine(r, where, &no_states, machine);
+	inv_add_replica(r, shard, machine, ROLE_VOTER, 1);
+	add_deployment(r, (struct deployment){
+		.id = inv_copy_text(r, id), .site = inv_copy_text(r, name),
+	});
+}
+
+static void put_drives_in_site(struct reader *r, uint16_t source, const char *site)
+{
+	uint32_t level = inv_level(r, slice_of("site"));
+
+	for (uint32_t i = 0; i < r->inv->machines.len; i++)
+		if (r->inv->machines.at[i].source == source)
+			inv_add_label(r, i, level, slice_of(site));
+}
+
+static void find_sites_of_drives(struct reader *r)
+{
+	for (const struct deployment *drives = *deployments(r); drives; drives = drives->next) {
+		const struct deployment *site = drives->site ? NULL : *deployments(r);
+
+		while (site && !(site->site && !strcmp(site->id, drives->id)))
+			site = site->next;
+		if (site)
+			put_drives_in_site(r, drives->source, site->site);
+	}
+}
+
+static void read_sites(struct reader *r)
+{
+	read_json(r, r, {"sites[]", .call = read_site});
+	inv_call_at_end(r, find_sites_of_drives);
+}
+
 static const struct export_shape minio_shapes[] = {
 	{.name = "info", .form = FORM_JSON, .read = read_info,
 	 .marks = {"info.servers[].endpoint info.backend.backendType"}},
+	{.name = "sites", .form = FORM_JSON, .read = read_sites,
+	 .marks = {"sites[].endpoint sites[].deploymentID"}},
 	{.name = "people", .marks = {"^Drives: */* OK"}},
 	{.name = NULL},
 };

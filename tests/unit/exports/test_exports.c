@@ -193,6 +193,7 @@ static const struct {
 	{"import-tikv-states/store.json"},
 	{"import-tikv-states/health.json"},
 	{"import-minio/info.json"},
+	{"import-minio/sites.json"},
 	{"import-minio-offline/offline.json"},
 	{"import-minio-offline/old.json"},
 	{"import-hdfs/blocks.txt", true},

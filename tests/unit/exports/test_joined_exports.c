@@ -43,6 +43,7 @@ static const struct { const char *files[MOST_FILES]; size_t lists; } sets[] = {
 	{{"import-cassandra/describering-orders.txt", "import-cassandra/status.txt"}, 1},
 	{{"import-mongodb/conf.json", "import-mongodb/status.json"}, 0},
 	{{"import-consul/peers.txt", "import-consul/members.txt"}, 0},
+	{{"import-consul-tables/paris-peers.txt", "import-consul-tables/wan.txt"}, 0},
 	{{"import-etcd-down/members.json", "import-etcd-down/health.json", "import-etcd-down/lines.txt"}, 0},
 	{{"import-zookeeper/zoo.cfg", "import-zookeeper/replies.txt", "import-zookeeper/one.txt"}, 0},
 	{{"import-rabbitmq/queues.json", "import-rabbitmq/nodes.json"}, 1},
