@@ -60,6 +60,7 @@ struct shortage {
 	uint32_t total;        /* replicas of the shard */
 	enum target target;    /* for `survive`: first target that breaks if these domains fail */
 	uint32_t votes_left;   /* then */
+	bool all_vote;         /* every replica of the shard has a vote */
 	uint32_t votes_needed; /* for writes; 0: not only the number of votes matters */
 	/* if `level` is LEVEL_SHARED: the shared domain, with `domains` destinations outside of it */
 	uint32_t shared;

@@ -11,5 +11,10 @@
  */
 void sb_add_effect_why(struct strbuf *sb, const struct state *s, const struct action *a,
                        enum effect effect);
+/*
+ * Adds the advice to heal the places inside or around `p` that were killed, drained or slowed down
+ * themselves. Returns false if there are none.
+ */
+bool sb_add_other_heal(struct strbuf *sb, const struct state *s, place_id p);
 
 #endif

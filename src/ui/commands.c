@@ -265,7 +265,11 @@ static void run_copy(struct ui *ui)
 	CLEANUP(sb_release) struct strbuf line = {0};
 
 	sb_add_state_command(&line, ui);
-	ui_say(ui, "%s   (sent to the terminal's clipboard)", sb_text(&line));
+	if (ui->live && !ui->exports)
+		ui_say(ui, "Copied. Its files are temporary, so put in your own exports: %s",
+		       sb_text(&line));
+	else
+		ui_say(ui, "%s   (sent to the terminal's clipboard)", sb_text(&line));
 	ui->effect = UI_COPY;
 }
 
@@ -321,7 +325,9 @@ static void run_turn_slide(struct ui *ui, int by)
 static void run_prompt(struct ui *ui, int kind)
 {
 	if (kind == PROMPT_FILTER)
-		ui_focus(ui, VIEW_SHARDS);
+		run_panel(ui, VIEW_SHARDS);
+	else if (kind == PROMPT_ACTION && ui->open == VIEW_MOVES) /* a step would outdate them */
+		ui_close(ui);
 	prompt_open(ui, (enum prompt_kind)kind, "");
 }
 
@@ -424,13 +430,13 @@ const struct ui_command ui_commands[] = {
 	{"search-next", MODE_LISTS, {'n'}, "next match", .run_with = search_again, 1},
 	{"search-previous", MODE_LISTS, {'N'},
 	 "previous match", .run_with = search_again, -1},
-	{"filter", MODE_PANELS, {'f'},
+	{"filter", MODE_STATE | MODE_MOVES, {'f'},
 	 "filter shards: stopped orders in:rack-1", .run_with = run_prompt, PROMPT_FILTER},
-	{"prompt", MODE_PANELS, {':'},
+	{"prompt", MODE_STATE | MODE_MOVES, {':'},
 	 "type a command: kill a and drain b", .run_with = run_prompt, PROMPT_ACTION},
 	{"explorations", MODE_VIEWS, {'o'},
 	 "open a scenario or a saved session", .run_with = ui_toggle, VIEW_EXPLORATIONS},
-	{"name", MODE_PANELS, {'s'}, "name this session", .run = run_name},
+	{"name", MODE_STATE | MODE_MOVES, {'s'}, "name this session", .run = run_name},
 	{"reload", MODE_PANELS | MODE_MOVES, {'r'},
 	 "read the file again; your steps stay", .run_with = run_effect, UI_RELOAD},
 	{"forget", MODE_PANELS, {'F'},

@@ -149,7 +149,7 @@ static void add_next_action(struct strbuf *sb, const struct ui *ui, bool brief)
 	if (a.promotions)
 		sb_add(sb, "promote ");
 	if (a.promotions && !a.named)
-		sb_add_phrase(sb, NULL, "a replica for {count %u|shard|shards}", a.promotions);
+		sb_addf(sb, "a replica for %u %s", a.promotions, shard_word(ui->m, a.promotions != 1));
 	else if (a.promotions)
 		sb_add_list_of(sb, ui->m, a.promoted, a.npromoted, MOST_NAMED, sb_add_place);
 	sb_add(sb, a.promotions && a.nrestored ? ", and " : "");
@@ -575,7 +575,8 @@ static void add_worst_subject(struct strbuf *sb, const struct ui *ui, bool named
 	uint32_t shards = shards_in_danger(w->danger, &w->impact);
 
 	if (!whole.n || whole.shards != shards) {
-		sb_addf(sb, "%" PRIu32 " of %" PRIu32 " shards", shards, ui->m->nshards);
+		sb_addf(sb, "%" PRIu32 " of %" PRIu32 " %s", shards, ui->m->nshards,
+		        shard_word(ui->m, true));
 		return;
 	}
 	if (!named || whole.n > SERVICES_NAMED) {
@@ -612,8 +613,8 @@ static void add_consequence(struct lines *ls, const struct ui *ui, enum danger d
 		[DANGER_DATA_LOSS] = "goes offline", [DANGER_STOP] = "stops",
 		[DANGER_READ_ONLY] = "turns read-only",
 	}, *const more[DANGERS] = {
-		[DANGER_DATA_LOSS] = "more shards go offline", [DANGER_STOP] = "more shards stop",
-		[DANGER_READ_ONLY] = "more shards turn read-only",
+		[DANGER_DATA_LOSS] = "go offline", [DANGER_STOP] = "stop",
+		[DANGER_READ_ONLY] = "turn read-only",
 	};
 
 	if (ui->dangers.weakest != NO_SERVICE) {
@@ -621,7 +622,7 @@ static void add_consequence(struct lines *ls, const struct ui *ui, enum danger d
 
 		lines_addf(ls, danger_styles[danger], "%s %s", name, one[danger]);
 	} else if (badge_of(&ui->impacts.summary) > BADGE_AT_RISK) {
-		lines_add(ls, danger_styles[danger], more[danger]);
+		lines_addf(ls, danger_styles[danger], "more %s %s", shard_word(ui->m, true), more[danger]);
 	} else {
 		lines_addf(ls, danger_styles[danger], "something %s", one[danger]);
 	}

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "base/mem.h"
 #include "model/assumed_setting.h"
+#include "model/names.h"
 
 #define MOST_REPLACED 4u /* members that one step removes */
 
@@ -49,16 +50,90 @@ static bool remove_members_down(const struct state *s, const struct action *add,
 	return ret->nactions;
 }
 
+/* ---- `heal` of a domain that has no mark ---- */
+
+#define MOST_NAMED 3u /* domains in a recommended action */
+
+/* Returns whether one of two places contains a part of the other. NO_PLACE is everything. */
+static bool places_overlap(const struct model *m, place_id a, place_id b)
+{
+	uint32_t na, nb;
+
+	if (a == NO_PLACE)
+		return true;
+	const domain_id *of_a = place_domains(m, &a, &na), *of_b = place_domains(m, &b, &nb);
+	ARRAY_EACH(d, of_a, na)
+		if (place_covers(m, b, *d))
+			return true;
+	ARRAY_EACH(d, of_b, nb)
+		if (place_covers(m, a, *d))
+			return true;
+	return false;
+}
+
+bool sb_add_other_heal(struct strbuf *sb, const struct state *s, place_id p)
+{
+	const struct model *m = engine_model(state_engine(s));
+	struct action heals[MOST_NAMED];
+	struct step step = {.actions = heals};
+	bool more = false;
+
+	for (place_id other = 0; other < m->ndomains + m->nshared && !more; other++) {
+		bool marked = state_mark(s, other) != MARK_NONE || state_slow_mark(s, other);
+
+		if (!marked || other == p || !places_overlap(m, p, other))
+			continue;
+		more = step.nactions == MOST_NAMED;
+		if (!more)
+			heals[step.nactions++] = action_on(VERB_HEAL, other, NO_PLACE);
+	}
+	if (!step.nactions)
+		return false;
+	sb_add(sb, more ? "name what was taken down, such as '" : "name what was taken down: '");
+	sb_add_step(sb, m, &step);
+	sb_addc(sb, '\'');
+	return true;
+}
+
+/* Adds the action that ends a partition at `p`. Returns false if there is none. */
+static bool add_join(struct strbuf *sb, const struct state *s, place_id p)
+{
+	const struct model *m = engine_model(state_engine(s));
+	size_t n;
+	const struct cut *cuts = state_cuts(s, &n);
+
+	ARRAY_EACH(cut, cuts, n) {
+		const struct action join = action_on(VERB_JOIN, cut->place, cut->other);
+
+		if (!places_overlap(m, p, cut->place) &&
+		    (cut->other == NO_PLACE || !places_overlap(m, p, cut->other)))
+			continue;
+		sb_add(sb, "'heal' doesn't end a network partition; use '");
+		sb_add_action(sb, m, &join);
+		sb_addc(sb, '\'');
+		return true;
+	}
+	return false;
+}
+
+static void add_why_not_healed(struct strbuf *sb, const struct state *s, place_id p)
+{
+	if (p != NO_PLACE && sb_add_other_heal(sb, s, p))
+		return;
+	if (!add_join(sb, s, p))
+		sb_add(sb, effect_why(p == NO_PLACE ? EFFECT_NOTHING_DOWN : EFFECT_NO_MARK));
+}
+
 void sb_add_effect_why(struct strbuf *sb, const struct state *s, const struct action *a,
                        enum effect effect)
 {
 	struct action actions[MOST_REPLACED + 1];
 	struct step step = {actions, 0};
 
-	if (effect == EFFECT_NO_MARK && a->place == NO_PLACE)
-		sb_add(sb, effect_why(EFFECT_NOTHING_DOWN));
-	else if (effect == EFFECT_NO_MARK && a->verb == VERB_REPLACE)
+	if (effect == EFFECT_NO_MARK && a->verb == VERB_REPLACE && a->place != NO_PLACE)
 		sb_add(sb, "it was not killed or drained itself");
+	else if (effect == EFFECT_NO_MARK)
+		add_why_not_healed(sb, s, a->place);
 	else
 		sb_add(sb, effect_why(effect));
 	if (a->verb != VERB_ADD || (effect != EFFECT_ABSENT && effect != EFFECT_UNHEALTHY &&

@@ -71,20 +71,30 @@ static void add_spread_shortage(struct strbuf *sb, const struct model *m,
 		        s->total, s->in_fullest);
 }
 
+/* Adds "3 replicas", or "3 voting replicas" if the shard has others, too. */
+static void add_voters(struct strbuf *sb, const struct shortage *s, uint32_t n)
+{
+	if (s->all_vote)
+		sb_add_count(sb, n, "replica", "replicas");
+	else
+		sb_add_count(sb, n, "voting replica", "voting replicas");
+}
+
 /* Adds the effect of a failure of the domains with the most votes. */
 static void add_consequence(struct strbuf *sb, const struct shortage *s)
 {
 	static const char *const breaks[TARGETS] = {"writes stop", "reads stop",
 	                                            "recent writes may be lost"};
 
-	if (s->votes_needed > s->votes_left)
-		sb_add_phrase(sb, NULL, "{count %u|vote|votes} %s left, but writes need %u", s->votes_left,
-		              is_or_are(s->votes_left), s->votes_needed);
-	else
+	if (s->votes_needed <= s->votes_left) {
 		sb_add(sb, breaks[s->target]);
+		return;
+	}
+	add_voters(sb, s, s->votes_left);
+	sb_addf(sb, " %s left, but writes need %u", is_or_are(s->votes_left), s->votes_needed);
 }
 
-/* Adds "only 1 domain for replicas is outside feed-7, which holds at least 2 of 3 votes; ..." */
+/* Adds "only 1 domain for replicas is outside feed-7, which holds at least 2 of 3 replicas" */
 static void add_votes_outside_shared(struct strbuf *sb, const struct model *m,
                                      const struct shortage *s)
 {
@@ -95,7 +105,8 @@ static void add_votes_outside_shared(struct strbuf *sb, const struct model *m,
 		sb_addf(sb, ", which holds at least %u of ", s->in_fullest);
 	else
 		sb_add(sb, ", which holds all ");
-	sb_add_phrase(sb, NULL, "{count %u|vote|votes}; if it fails, ", s->total);
+	add_voters(sb, s, s->total);
+	sb_add(sb, "; if it fails, ");
 	add_consequence(sb, s);
 }
 
@@ -119,8 +130,9 @@ static void add_votes(struct strbuf *sb, const struct model *m, const struct sho
 		add_consequence(sb, s);
 		return;
 	}
-	sb_add_phrase(sb, m, "{count %u|domain|domains} at level {level %u} hold {count %u|vote|votes}",
-	              s->domains, s->level, s->total);
+	sb_add_phrase(sb, m, "{count %u|domain|domains} at level {level %u} hold ", s->domains,
+	              s->level);
+	add_voters(sb, s, s->total);
 	if (s->fullest == 1)
 		sb_addf(sb, ", so one of them holds at least %u; if it fails, ", s->in_fullest);
 	else

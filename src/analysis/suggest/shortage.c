@@ -119,6 +119,7 @@ static void check_voter_loss(const struct shard_problem *p, const struct survive
 		*ret = found;
 		ret->found = true;
 		ret->votes_left = found.total - found.in_fullest;
+		ret->all_vote = found.total == p->n;
 		ret->target = v.target;
 		ret->votes_needed = v.target == TARGET_WRITES ? votes_needed(p, found.total) : 0;
 	}

@@ -1,8 +1,10 @@
 /* ui_actions - the user's actions on the simulated system. */
 #include "ui/core/ui_actions_p.h"
 
+#include "base/prose.h"
 #include "words/no_effect.h"
 #include "words/repair_words.h"
+#include "words/unit_words.h"
 #include "words/why_words.h"
 
 static void add_place_name(struct strbuf *sb, const struct ui *ui, place_id p)
@@ -58,10 +60,13 @@ static bool is_restoring(const struct step *step)
 	return verb != VERB_KILL && verb != VERB_DRAIN && verb != VERB_CUT && verb != VERB_ISOLATE;
 }
 
-static void add_part(struct strbuf *sb, size_t start, uint32_t n, const char *one, const char *many)
+/* Adds "2 more shards accept writes". `before` precedes the noun, and a predicate follows it. */
+static void add_part(struct strbuf *sb, const struct model *m, uint32_t n, const char *before,
+                     const char *one, const char *many)
 {
 	if (n)
-		sb_addf(sb, "%s%u %s", sb->len > start ? "; " : "", n, n == 1 ? one : many);
+		sb_addf(sb, "%s%u %s%s %s", sb->len ? "; " : "", n, before, shard_word(m, n != 1),
+		        n == 1 ? one : many);
 }
 
 static bool is_damaged(const struct outcome *o)
@@ -103,24 +108,27 @@ static uint32_t count_new_losses(const struct ui *ui)
 	return n;
 }
 
+/* `sb` must be empty. */
 static void add_consequences(struct strbuf *sb, const struct ui *ui, const struct history_step *at)
 {
 	const struct step_delta *turn = &at->result.delta;
 	bool harm = !is_harmless(&turn->took) || turn->took.pauses || turn->took.worse[STATUS_AT_RISK];
-	size_t start = sb->len;
 
-	add_part(sb, start, turn->resumed, "more shard accepts writes", "more shards accept writes");
-	add_part(sb, start, turn->found, "shard has its data back", "shards have their data back");
-	add_part(sb, start, turn->rejoined, "split brain ended", "split brains ended");
+	add_part(sb, ui->m, turn->resumed, "more ", "accepts writes", "accept writes");
+	add_part(sb, ui->m, turn->found, "", "has its data back", "have their data back");
+	if (turn->rejoined) {
+		sb_add(sb, sb->len ? "; " : "");
+		sb_add_count(sb, turn->rejoined, "split brain ended", "split brains ended");
+	}
 	const struct summary *sum = &ui->impacts.summary;
 	/* recent writes are permanently lost if everything is up again */
 	if (is_restoring(&at->step) && all_is_up(ui) &&
 	    sum->shards > sum->data[DATA_SAFE] + sum->data[DATA_LOST])
-		add_part(sb, start, count_new_losses(ui), "shard permanently lost recent writes",
-		         "shards permanently lost recent writes");
-	if (!harm && (sb->len > start || is_restoring(&at->step)))
+		add_part(sb, ui->m, count_new_losses(ui), "", "permanently lost recent writes",
+		         "permanently lost recent writes");
+	if (!harm && (sb->len || is_restoring(&at->step)))
 		return;
-	sb_add(sb, sb->len > start ? "; " : "");
+	sb_add(sb, sb->len ? "; " : "");
 	sb_add_harm(sb, ui, &turn->took);
 }
 
@@ -150,6 +158,7 @@ static void add_why_not_healed(struct strbuf *sb, const struct ui *ui, place_id 
 	size_t n;
 	const struct cut *cuts = state_cuts(ui->state, &n);
 	struct domain_status status = {.origin = ORIGIN_NONE};
+	CLEANUP(sb_release) struct strbuf other = {0};
 
 	const struct cut *cut = p != NO_PLACE ? domain_status_of(ui, p).cut : n ? cuts : NULL;
 	if (p == NO_PLACE && !cut) {
@@ -168,6 +177,8 @@ static void add_why_not_healed(struct strbuf *sb, const struct ui *ui, place_id 
 		sb_addf(sb, "%s%s", key, text_cells(key) > 1 ? " " : "");
 		sb_add_action(sb, ui->m, &join);
 		sb_add(sb, " reconnects it.");
+	} else if (status.origin == ORIGIN_NONE && sb_add_other_heal(&other, ui->state, p)) {
+		sb_addf(sb, " is up; %s.", sb_text(&other));
 	} else if (status.origin == ORIGIN_NONE) {
 		sb_add(sb, " is already up.");
 	} else {

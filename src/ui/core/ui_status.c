@@ -204,8 +204,8 @@ const char *mark_after_name(const struct ui *ui, place_id p)
 		return "";
 	/* after a repair, the percentages on the map are how full disks are */
 	const struct repair_result *r = state_repair_result(ui->state);
-	if (ui->impacts.overloads && p < ui->m->ndomains && !(r && r->fullest.machine != NO_DOMAIN) &&
-	    *ui->impacts.overloads[p])
+	bool shows_disks = ui->domains == VIEW_MAP && r && r->fullest.machine != NO_DOMAIN;
+	if (ui->impacts.overloads && p < ui->m->ndomains && !shows_disks && *ui->impacts.overloads[p])
 		return ui->impacts.overloads[p];
 	return ui->impacts.slower && is_marked_slow(ui, p) ? "SLOW" : "";
 }

@@ -8,6 +8,7 @@
 #include "base/ascii.h"
 #include "ui/view/view_p.h"
 #include "words/phrases.h"
+#include "words/unit_words.h"
 #include "words/why_words.h"
 
 enum { COL_SHARD, COL_FIRST, COL_SECOND, COLUMNS };
@@ -252,9 +253,9 @@ static void add_change_sentence(const struct ui *ui, size_t row, struct strbuf *
 static void add_no_changes_text(const struct ui *ui, struct strbuf *sb)
 {
 	if (COMPARE(ui)->known)
-		sb_add(sb, "All shards are the same in both.");
+		sb_addf(sb, "All %s are the same in both.", shard_word(ui->m, true));
 	else
-		sb_addf(sb, "Comparing shards%s", glyph(ui->ascii, GLYPH_PENDING));
+		sb_addf(sb, "Comparing %s%s", shard_word(ui->m, true), glyph(ui->ascii, GLYPH_PENDING));
 }
 
 static const struct sheet *get_compare_sheet(const struct ui *ui)
@@ -314,7 +315,7 @@ static void init_compare(struct ui *ui)
 {
 	struct compare *c = COMPARE(ui);
 
-	c->columns[COL_SHARD] = (struct sheet_column){"Shard", .max_cells = 40};
+	c->columns[COL_SHARD] = (struct sheet_column){"Shard", "Service", .max_cells = 40};
 	c->columns[COL_FIRST] = (struct sheet_column){c->titles[0], .max_cells = 34};
 	c->columns[COL_SECOND] = (struct sheet_column){
 		c->titles[1], .max_cells = 34, .narrow = NARROW_BESIDE,

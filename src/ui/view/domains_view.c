@@ -7,6 +7,7 @@
 #include "base/ascii.h"
 #include "ui/view/view_p.h"
 #include "words/name_words.h"
+#include "words/unit_words.h"
 
 #define SECTION NO_PLACE /* the heading row between the tree and the shared domains */
 
@@ -156,7 +157,7 @@ static void draw_tree_title(const struct ui *ui, struct pen *p)
 	}
 	grid_put(p->g, x + c.status, p->y, room - c.status, INK_FAINT, "Now");
 	if (c.bar)
-		pen_putf(&hurt, INK_FAINT, "Shards hurt, of %u", ui->m->nshards);
+		pen_putf(&hurt, INK_FAINT, "%s hurt, of %u", shard_heading(ui->m, true), ui->m->nshards);
 	grid_put(p->g, x + c.damage, p->y, room - c.damage, INK_FAINT,
 	         anything_is_down(ui) ? "If it fails too" : "If it fails");
 	ui_link_command(ui, p->g, x + c.damage, p->y, room - c.damage, "hurts");

@@ -42,16 +42,31 @@ static bool is_in(const struct ui *ui, const struct filter_term *t, uint32_t sha
 	return false;
 }
 
-static bool is_led_from(const struct ui *ui, const struct filter_term *t, uint32_t shard)
+/* Returns whether a replica is up, and in one of the places of the term. */
+static bool is_up_in(const struct ui *ui, const struct filter_term *t, uint32_t shard,
+                     uint16_t replica)
 {
-	uint16_t leader = state_outcome(ui->state, shard)->leader;
-
-	if (!ui->m->services[model_service_of(ui->m, shard)].sem.has_leader ||
-	    leader >= shard_size(ui->m, shard))
+	if (replica >= shard_size(ui->m, shard))
 		return false;
-	domain_id at = shard_places(ui->m, shard)[leader];
+	domain_id at = shard_places(ui->m, shard)[replica];
 	for (size_t k = 0; k < t->places.len; k++)
 		if (!state_gone(ui->state, at) && place_covers(ui->m, t->places.at[k], at))
+			return true;
+	return false;
+}
+
+/* In a split brain, the leader of each side counts. */
+static bool is_led_from(const struct ui *ui, const struct filter_term *t, uint32_t shard)
+{
+	const struct outcome *o = state_outcome(ui->state, shard);
+
+	if (!ui->m->services[model_service_of(ui->m, shard)].sem.has_leader)
+		return false;
+	if (!o->split)
+		return is_up_in(ui, t, shard, o->leader);
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(ui->state, shard);
+	for (uint32_t side = 0; side < o->sides && side < MAX_SIDES; side++)
+		if (is_up_in(ui, t, shard, why.speakers[side]))
 			return true;
 	return false;
 }

@@ -11,6 +11,7 @@
 #include "ui/view/view_p.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
+#include "words/unit_words.h"
 
 struct maintenance_view {
 	struct list list;
@@ -45,8 +46,8 @@ static void write_batch(FILE *out, const struct batches_report *r, uint32_t i)
 		sb_add_headroom(&texts[SENTENCE], r, t->shard, t->transition);
 		sb_addc(&texts[SENTENCE], '.');
 		if (b->paused) {
-			sb_addf(&texts[SENTENCE], " %u %s writes", b->paused,
-			        b->paused == 1 ? "shard pauses" : "shards pause");
+			sb_addf(&texts[SENTENCE], " %u %s %s writes", b->paused, shard_word(m, b->paused != 1),
+			        b->paused == 1 ? "pauses" : "pause");
 			if (b->pause != DURATION_NONE)
 				sb_add_phrase(&texts[SENTENCE], NULL, " for up to {time %jd}", b->pause);
 			sb_addc(&texts[SENTENCE], '.');

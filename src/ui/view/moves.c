@@ -160,7 +160,7 @@ static uint64_t subject_of_moves(const struct ui *ui)
 /* ---- the table ---- */
 
 static const struct sheet_column move_columns[COLUMNS] = {
-	[COL_SHARD] = {"Shard", .max_cells = 40},
+	[COL_SHARD] = {"Shard", "Service", .max_cells = 40},
 	[COL_FROM] = {"From", .max_cells = 40},
 	[COL_TO] = {"To", .max_cells = 40, .narrow = NARROW_BESIDE, .before = "to"},
 };

@@ -8,6 +8,7 @@
 #include "base/ascii.h"
 #include "base/prose.h"
 #include "words/name_words.h"
+#include "words/unit_words.h"
 
 /*
  * ---- two failures at once: pairs of the same level that break shards which neither failure breaks
@@ -289,7 +290,7 @@ void worst_draw(const struct ui *ui, struct grid *g, struct rect r)
 		return;
 	}
 	p = pen_at(g, r.x + HURT_X, r.y, DAMAGE_X - HURT_X - 1);
-	pen_putf(&p, INK_FAINT, "Shards hurt, of %" PRIu32, ui->m->nshards);
+	pen_putf(&p, INK_FAINT, "%s hurt, of %" PRIu32, shard_heading(ui->m, true), ui->m->nshards);
 	grid_put(g, r.x + DAMAGE_X, r.y, r.w - DAMAGE_X, INK_FAINT, "What happens to them");
 	if (!shown)
 		grid_put(g, r.x, r.y + 1, r.w, INK_FAINT,
@@ -533,13 +534,14 @@ void ranking_update(struct ui *ui)
 enum { COL_PLACE, COL_SECOND, COL_HURT, COL_DAMAGE, COLUMNS };
 static const struct sheet_column ranking_columns[] = {
 	{"What fails", .max_cells = 40},
-	{"Shards hurt", .max_cells = 18, .rank = 1, .narrow = NARROW_HIDDEN},
+	{"Shards hurt", "Services hurt", .max_cells = 18, .rank = 1, .narrow = NARROW_HIDDEN},
 	{"What happens to them", .shortens = true},
 };
 static const struct sheet_column pair_columns[COLUMNS] = {
 	[COL_PLACE] = {"First", .max_cells = 30},
 	[COL_SECOND] = {"Second", .max_cells = 30, .narrow = NARROW_BESIDE, .before = "and"},
-	[COL_HURT] = {"Shards hurt", .max_cells = 18, .rank = 1, .narrow = NARROW_HIDDEN},
+	[COL_HURT] = {"Shards hurt", "Services hurt", .max_cells = 18, .rank = 1,
+	              .narrow = NARROW_HIDDEN},
 	[COL_DAMAGE] = {"If both fail", .shortens = true},
 };
 
@@ -627,10 +629,10 @@ static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struc
 static void add_ranking_sentence(const struct ui *ui, size_t row, struct strbuf *sb)
 {
 	static const char *const breaks[TARGETS + 1][2] = {
-		[TARGET_WRITES] = {"shards stop accepting writes", "shard stops accepting writes"},
-		[TARGET_READS] = {"shards can't be read", "shard can't be read"},
-		[TARGET_DATA] = {"shards have data at risk", "shard has data at risk"},
-		[TARGETS] = {"shards stop or have data at risk", "shard stops or has data at risk"},
+		[TARGET_WRITES] = {"stop accepting writes", "stops accepting writes"},
+		[TARGET_READS] = {"can't be read", "can't be read"},
+		[TARGET_DATA] = {"have data at risk", "has data at risk"},
+		[TARGETS] = {"stop or have data at risk", "stops or has data at risk"},
 	};
 	const struct ranking *r = RANKING(ui);
 
@@ -638,7 +640,8 @@ static void add_ranking_sentence(const struct ui *ui, size_t row, struct strbuf 
 		return;
 	uint32_t both = r->best.at[row].only_together;
 	if (both)
-		sb_addf(sb, "%u %s only if both fail.", both, breaks[r->effects][both == 1]);
+		sb_addf(sb, "%u %s %s only if both fail.", both, shard_word(ui->m, both != 1),
+		        breaks[r->effects][both == 1]);
 	if (!ui_is_narrow(ui) || !ui->layout.table.h) /* else the table above the keys has them */
 		add_service_forecasts(sb, ui, r->effects);
 	const struct missed *missed = requirement_violated_by(ui, &r->best.at[row]);

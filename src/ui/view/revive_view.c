@@ -10,6 +10,7 @@
 #include "ui/core/ui_actions_p.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
+#include "words/unit_words.h"
 
 struct revive_view { struct list list; };
 #define REVIVE(of) VIEW_STATE(of, struct revive_view, VIEW_REVIVE)
@@ -61,7 +62,8 @@ static void add_sequence(struct strbuf *sb, const struct model *m, const struct 
 		else if (any)
 			sb_addf(sb, ", %u more", back);
 		else
-			sb_addf(sb, ", %u %s again", back, back == 1 ? "shard runs" : "shards run");
+			sb_addf(sb, ", %u %s %s again", back, shard_word(m, back != 1),
+			        back == 1 ? "runs" : "run");
 		any |= back > 0;
 	}
 	sb_addc(sb, '.');
@@ -113,7 +115,7 @@ static int write_revivals(void *context, FILE *out)
 
 static const struct sheet_column revival_columns[COLUMNS] = {
 	[COL_PLACES] = {"What comes back", .max_cells = 60},
-	[COL_SHARDS] = {"Shards that run again", .max_cells = 0},
+	[COL_SHARDS] = {"Shards that run again", "Services that run again", .max_cells = 0},
 };
 
 static void draw_revival_cell(const struct ui *ui, size_t row, int column, struct pen *p)
@@ -131,9 +133,9 @@ static void add_no_revivals_text(const struct ui *ui, struct strbuf *sb)
 	else if (sb_add_unfinished(sb, ui, "Trying what could come back"))
 		return;
 	else if (badge_of(all) <= BADGE_AT_RISK)
-		sb_add(sb, "Nothing has to come back: all shards are running.");
+		sb_addf(sb, "Nothing has to come back: all %s are running.", shard_word(ui->m, true));
 	else
-		sb_add(sb, "Nothing that comes back makes a shard run again.");
+		sb_addf(sb, "Nothing that comes back makes a %s run again.", shard_word(ui->m, false));
 }
 
 static const struct sheet revive_sheet = {

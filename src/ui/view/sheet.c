@@ -130,6 +130,13 @@ int sheet_put_item(const struct ui *ui, const struct sheet *s, size_t row, struc
 
 /* ---- the columns of a table ---- */
 
+static const char *column_title(const struct ui *ui, const struct sheet_column *c)
+{
+	bool has_single_shards = ui->m->nshards == ui->m->nservices;
+
+	return has_single_shards && c->title_for_services ? c->title_for_services : c->title;
+}
+
 static int total_width(const struct sheet *s, const int widths[SHEET_COLUMNS])
 {
 	int sum = -GAP;
@@ -147,7 +154,7 @@ static void measure_columns(const struct ui *ui, const struct sheet *s, size_t f
 
 	grid_init(&scratch, ui->ascii);
 	for (int i = 0; i < s->ncolumns; i++) {
-		widths[i] = text_cells(s->columns[i].title);
+		widths[i] = text_cells(column_title(ui, &s->columns[i]));
 		for (size_t row = from; row < end; row += step)
 			widths[i] = larger(widths[i], draw_scratch_cell(ui, s, &scratch, row, i, SHEET_WIDEST));
 	}
@@ -349,7 +356,7 @@ void sheet_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool fo
 			if (!widths[i])
 				continue;
 			(s->columns[i].right ? pen_right : pen_left)(&p, widths[i], INK_FAINT,
-			                                             s->columns[i].title);
+			                                             column_title(ui, &s->columns[i]));
 			pen_skip(&p, GAP);
 		}
 	}

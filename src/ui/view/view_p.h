@@ -330,6 +330,7 @@ enum narrow_place {
 };
 struct sheet_column {
 	const char *title;
+	const char *title_for_services; /* if each service has one shard; NULL: the same */
 	int max_cells; /* maximum width if room is short; 0: as wide as its cells */
 	int rank;      /* columns of higher rank are hidden first if room is short; 0: never */
 	bool right;    /* right-align the heading */

@@ -121,11 +121,11 @@ static void lost_writes__are_blamed_on_the_step_that_lost_them(void **state)
 	                             "services: {db: {system: redis-sentinel, replicas: [n1, n2, n3]}}\n",
 	                             100, 30, true);
 
-	assert_shows(press(&f, "1KK"), "n1 restored: 1 shard permanently lost recent writes");
+	assert_shows(press(&f, "1KK"), "n1 restored: 1 service permanently lost recent writes");
 	for (size_t i = 0; i < sizeof(harmless) / sizeof(*harmless); i++)
 		assert_hides(press(&f, harmless[i]), "permanently lost");
 	/* n2 leads now */
-	assert_shows(press(&f, "jKK"), "n2 restored: 1 shard permanently lost recent writes");
+	assert_shows(press(&f, "jKK"), "n2 restored: 1 service permanently lost recent writes");
 	assert_hides(press(&f, "DD"), "permanently lost");
 	release(&f);
 }

@@ -28,6 +28,78 @@ static void prompt__takes_the_grammar_of_actions(void **state)
 	release(&f);
 }
 
+static void prompts__open_in_services_and_in_answers(void **state)
+{
+	static const char *const views[] = {"6", "w", "d", "m", "W", "S"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT_OF(views); i++) {
+		struct fixture f = open_example();
+
+		press(&f, views[i]);
+		assert_shows(press(&f, ":kill us-1"), " :  kill us-1");
+		press(&f, "<Enter>");
+		assert_int_equal(state_length(f.s), 1);
+		press(&f, "<Esc>");
+		press(&f, views[i]);
+		assert_shows(press(&f, "s"), "can't have a name");
+		press(&f, "fg1<Enter>");
+		assert_int_equal(ui_front_id(f.ui), VIEW_SHARDS);
+		assert_true(shards_are_filtered(f.ui));
+		release(&f);
+	}
+}
+
+static void filter__finds_the_leader_of_each_side(void **state)
+{
+	(void)state;
+	struct fixture f = open_text(fenceless, 100, 24, true);
+
+	press(&f, ":isolate east<Enter>");
+	assert_hides(press(&f, "fsplit leader:east<Enter>"), "no shard passes");
+	assert_hides(press(&f, "fsplit leader:west<Enter>"), "no shard passes");
+	assert_shows(press(&f, "fsplit leader:cloud<Enter>"), "no shard passes");
+	release(&f);
+}
+
+static void heal__names_the_domain_inside_that_was_killed(void **state)
+{
+	(void)state;
+	struct fixture f = open_text(fenceless, 100, 24, true);
+
+	assert_shows(press(&f, ":kill e1<Enter>:heal east<Enter>"), "taken down: 'heal e1'");
+	release(&f);
+}
+
+static void services_with_one_shard__are_called_services(void **state)
+{
+	static const char *const views[] = {"1", "4", "w", "W"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT_OF(views); i++) {
+		struct fixture f = open_text(fenceless, 100, 24, true);
+
+		press(&f, ":kill east<Enter>");
+		assert_hides(press(&f, views[i]), " shard");
+		assert_hides(screen(&f), "Shards hurt");
+		release(&f);
+	}
+}
+
+static void tree__shows_an_overload_after_a_repair(void **state)
+{
+	(void)state;
+	struct fixture f = open_text(
+		"faultline: 1\nlevels: [host]\ntopology: [h1, h2, h3, h4]\n"
+		"domains: {host: {capacity: 10GB, load: 70%}}\n"
+		"services: {vms: {system: ceph, size: 2GB, groups: {a: [h1, h2, h3], b: [h2, h3, h4]}}}\n",
+		100, 24, true);
+
+	press(&f, "1:kill h1 then repair<Enter>");
+	assert_shows(row(&f, " h4 "), "140%");
+	release(&f);
+}
+
 static void prompt__quits_by_any_usual_name(void **state)
 {
 	static const char *const names[] = {"quit", "quit ", "q", "q!", "exit", "wq"};
@@ -182,6 +254,11 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(prompt__takes_the_grammar_of_actions),
+		cmocka_unit_test(prompts__open_in_services_and_in_answers),
+		cmocka_unit_test(filter__finds_the_leader_of_each_side),
+		cmocka_unit_test(heal__names_the_domain_inside_that_was_killed),
+		cmocka_unit_test(services_with_one_shard__are_called_services),
+		cmocka_unit_test(tree__shows_an_overload_after_a_repair),
 		cmocka_unit_test(prompt__quits_by_any_usual_name),
 		cmocka_unit_test(prompt__completes_verbs_names_and_tails),
 		cmocka_unit_test(prompt__completes_by_any_part),

@@ -224,13 +224,13 @@ static void clock__goes_through_the_parts_in_their_order(void **state)
 	(void)state;
 	press(&f, ":kill a<Enter>");
 	assert_shows(press(&f, "."), ". works in Timeline: press 4 first.");
-	assert_shows(press(&f, "4"), "right after the step, 0 of 2 shards accepted writes");
+	assert_shows(press(&f, "4"), "right after the step, 0 of 2 services accepted writes");
 	assert_shows(row(&f, "========"), "60 s detect 10 s, promote 20 s, reroute 30 s");
 	assert_shows(row(&f, "elect"), "3 s detect 1 s, elect 2 s");
-	assert_shows(press(&f, "."), "after 1 s, 0 of 2 shards accepted writes");
-	assert_shows(press(&f, "."), "after 3 s, 1 of 2 shards accepted writes");
-	assert_shows(press(&f, "...."), "after 60 s, 2 of 2 shards accepted writes");
-	assert_shows(press(&f, ","), "after 30 s, 1 of 2 shards accepted writes");
+	assert_shows(press(&f, "."), "after 1 s, 0 of 2 services accepted writes");
+	assert_shows(press(&f, "."), "after 3 s, 1 of 2 services accepted writes");
+	assert_shows(press(&f, "...."), "after 60 s, 2 of 2 services accepted writes");
+	assert_shows(press(&f, ","), "after 30 s, 1 of 2 services accepted writes");
 	release(&f);
 }
 
@@ -515,7 +515,7 @@ static void compare__tells_what_differs_and_why(void **state)
 	assert_shows(press(&f, "4="), "this is the start, and where you are");
 	press(&f, ":kill a<Enter>u:drain a<Enter>4gj=");
 	assert_shows(screen(&f), "What differs between step 1 and step 1b?");
-	assert_shows(row(&f, "Shard "), "Shard Step 1 Step 1b, here");
+	assert_shows(row(&f, "Service "), "Service Step 1 Step 1b, here");
 	assert_shows(row(&f, NULL), ">db running, no spare left");
 	assert_shows(screen(&f), "lost 1 s of writes");
 	assert_shows(screen(&f), "Step 1 is after kill a. Step 1b is after drain a.");

@@ -173,7 +173,7 @@ static void what_is_down__is_found_among_many_services(void **state)
 	assert_shows(press(&f, "3"), "> s300 ");
 	assert_causes_are_counted(&f);
 	assert_int_equal(WHY(f.ui)->problems.causes.uncounted, 300 - 256);
-	assert_shows(press(&f, "G"), "44 more shards: press 2");
+	assert_shows(press(&f, "G"), "44 more services: press 2");
 	sb_release(&text);
 	release(&f);
 }

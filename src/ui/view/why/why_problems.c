@@ -10,6 +10,7 @@
 
 #include "words/name_words.h"
 #include "words/problem.h"
+#include "words/unit_words.h"
 #include "words/why_words.h"
 
 /* ---- causes ---- */
@@ -225,7 +226,7 @@ void problems_write(struct ui *ui, int width)
 	if (!are_problems_known(ui) || !ps->causes.all.len) {
 		lines_start(ls, INK_FAINT,
 		            !are_problems_known(ui)                 ? glyph(ui->ascii, GLYPH_PENDING) :
-		            ui->requirements.missed && !ui->forecasts_hidden && !state_position(ui->state) ? "All shards are running now." :
+		            ui->requirements.missed && !ui->forecasts_hidden && !state_position(ui->state) ? "Everything is running now." :
 		                                                      "Nothing is down or at risk.");
 		return;
 	}
@@ -239,7 +240,7 @@ void problems_write(struct ui *ui, int width)
 		return;
 	lines_begin(ls, NO_PLACE);
 	lines_addf(ls, INK_FAINT, ui_is_narrow(ui) ? "%u more %s" : "%u more %s: %s %s",
-	           ps->causes.uncounted, ps->causes.uncounted == 1 ? "shard" : "shards",
+	           ps->causes.uncounted, shard_word(ui->m, ps->causes.uncounted != 1),
 	           ui_press_word(ui, "press"), ui_key(ui, "groups"));
 }
 

@@ -9,6 +9,7 @@
 #include "base/prose.h"
 #include "words/phrases.h"
 #include "words/repair_words.h"
+#include "words/unit_words.h"
 #include "words/why_words.h"
 
 /*
@@ -151,7 +152,7 @@ static void add_phases(struct strbuf *sb, const struct ui *ui, const struct reco
 	char text[32];
 
 	if (wide)
-		sb_add_count(sb, r->n, "shard", "shards");
+		sb_add_shards(sb, ui->m, r->n);
 	size_t start = sb->len;
 	for (enum rto_part p = 0; p < RTO_PARTS; p++) {
 		duration length = phase_length(ui->m, r, p);
@@ -226,7 +227,8 @@ static void recovery_write(struct ui *ui, const struct recovery_timeline *c, int
 
 	if (!c->all.len)
 		return;
-	sb_addf(&accepted, ", %u of %u shards accepted writes", all - recovery_count_waiting(c), all);
+	sb_addf(&accepted, ", %u of %u %s accepted writes", all - recovery_count_waiting(c), all,
+	        shard_word(ui->m, true));
 	lines_begin(ls, NO_PLACE);
 	if (!ui_is_narrow(ui)) {
 		/* "Recovery     after 9 s, 13 of 14 shards accepted writes" */
@@ -486,14 +488,14 @@ static void add_pauses(struct strbuf *sb, const struct ui *ui, const struct reco
 	if (n && one && n == ui->m->services[service].nshards)
 		sb_add_phrase(sb, ui->m, "{service %u} paused for {time %jd}. ", service, longest);
 	else if (n)
-		sb_add_phrase(sb, NULL, "%u of %u shards paused%s for {time %jd}. ", n, ui->m->nshards,
-		              n > 1 ? ", the longest" : "", longest);
+		sb_add_phrase(sb, NULL, "%u of %u %s paused%s for {time %jd}. ", n, ui->m->nshards,
+		              shard_word(ui->m, true), n > 1 ? ", the longest" : "", longest);
 }
 
-static void add_shard_count(struct strbuf *sb, uint32_t n, const char *what)
+static void add_shard_count(struct strbuf *sb, const struct model *m, uint32_t n, const char *what)
 {
 	if (n)
-		sb_add_phrase(sb, NULL, "{count %u|shard|shards} %s. ", n, what);
+		sb_addf(sb, "%u %s %s. ", n, shard_word(m, n != 1), what);
 }
 
 #define MOST_HIT 4 /* services named */
@@ -523,7 +525,7 @@ static void add_hit_services(struct strbuf *sb, const struct ui *ui, const struc
 		n++;
 	}
 	if (!whole || n > MOST_HIT) {
-		add_shard_count(sb, shards, words[effect]);
+		add_shard_count(sb, ui->m, shards, words[effect]);
 	} else if (n) {
 		sb_add_names(sb, names, n, n);
 		sb_addf(sb, " %s. ", words[effect]);
@@ -586,7 +588,7 @@ static void add_summary(struct strbuf *sb, const struct ui *ui, const struct his
 		add_pauses(sb, ui, &WHY(ui)->step.recovery);
 		add_services_with_loss(sb, ui, &s->result);
 		add_delays(sb, ui, s);
-		add_shard_count(sb, s->result.delta.back,
+		add_shard_count(sb, ui->m, s->result.delta.back,
 		                s->result.delta.back == 1 ? "runs again" : "run again");
 	}
 	if (!sb->len && state_repair_result(WHY(ui)->step.after.state))
