@@ -261,6 +261,8 @@ struct inventory {
 void inventory_init(struct inventory *inv, const struct import_options *options,
                     struct diag_list *diags);
 void inventory_release(struct inventory *inv);
+/* Returns a copy of a text from `inventory.members` in which no machine has a location. */
+const char *members_without_locations(const char *members, struct arena *arena);
 /* Completes the inventory after all exports are read. Returns false if there are any errors. */
 bool inventory_finish(struct inventory *inv);
 /*

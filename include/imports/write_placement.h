@@ -23,6 +23,7 @@ void inventory_yaml(FILE *out, const struct inventory *inv, const char *command,
 /* the result of an import */
 struct import_account {
 	const char *command, *output;  /* output: the file that was written, or NULL */
+	const char *placement;         /* its text if no file was written; NULL after errors */
 	const struct export *exports;  /* after inventory_read */
 	size_t nexports;
 	const struct source *source;   /* all exports, for the positions of findings */

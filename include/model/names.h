@@ -47,6 +47,8 @@ static inline bool is_unknown_domain(const struct model *m, domain_id d)
 {
 	return is_unknown_name(place_name(m, d), place_level_name(m, d));
 }
+/* An import puts lost shards on a machine with this name if no export says where they were. */
+#define UNASSIGNED_NAME "unassigned"
 /* Returns the number of domains of a level, without unknown ones. */
 uint32_t count_known_domains(const struct model *m, uint8_t level);
 

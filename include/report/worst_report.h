@@ -13,9 +13,12 @@ struct rows_out worst_begin(FILE *out, enum format format, const char *file, con
                             uint32_t size);
 /* Adds the rows of a level. Targets that are broken by the same sets share rows. */
 void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, const struct worst *w);
-/* `outages` can be NULL. */
-void worst_json(FILE *out, const char *file, const struct model *m, uint8_t level,
-                const struct worst *w, const struct write_outages *outages);
+/*
+ * These add members to the open object of a document that has a model. `complete`: the search for
+ * outages wasn't stopped.
+ */
+void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool complete);
+void write_outages_json(struct json *j, const struct write_outages *outages);
 /*
  * Prints a sentence for each service that can't write because of a dependency: at most `top`, the
  * longest outages first.

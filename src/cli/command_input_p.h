@@ -59,6 +59,11 @@ int command_input_plan(struct command_input *s, const struct invocation *in,
 /* Adds the steps of an option, actions or a scenario, if any. Returns EXIT_OK or EXIT_USAGE. */
 int plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
                 step_list *ret);
+/*
+ * Creates the state in which the command starts, and its analysis if the command needs one. The
+ * input must have an engine. Returns EXIT_OK or EXIT_USAGE.
+ */
+int command_input_start(struct command_input *s, const struct invocation *in);
 void command_input_release(struct command_input *s);
 
 /* ---- what was down at the time of the export ---- */

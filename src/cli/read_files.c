@@ -48,6 +48,10 @@ const char *files_to_shell_words(const struct options *set, const struct files *
 		sb_add(&sb, i ? " " : "");
 		sb_add_for_bash(&sb, display_name(set, files->paths[i]), '\0');
 	}
+	for (size_t i = 0; i < set->topologies.len && !set->outputs_directory; i++) {
+		sb_add(&sb, " --topology ");
+		sb_add_for_bash(&sb, set->topologies.at[i], '\0');
+	}
 	return arena_strdup(a, sb_text(&sb));
 }
 
@@ -166,7 +170,7 @@ static void begin_exports_in_memory(struct exports *e, const struct invocation *
 	begin_exports(e, &in->set);
 	e->inv.options.in_memory = true;
 	/* `watch --once` runs `check`, but has the options of `watch` */
-	e->inv.options.without_options = !in->set.once && !has_option(in->command, "topology");
+	e->inv.options.without_options = !in->set.once && !has_option(in->command, "from");
 }
 
 int import_sources(const struct invocation *in, struct source *sources, size_t n,
@@ -177,7 +181,8 @@ int import_sources(const struct invocation *in, struct source *sources, size_t n
 	begin_exports_in_memory(&e, in);
 	for (size_t i = 0; i < n; i++)
 		if (!exports_take_output(&e, &sources[i]))
-			exports_read(&e, &sources[i], sources[i].name, false);
+			exports_read(&e, &sources[i], sources[i].name,
+			             list_has(&in->set.topologies, sources[i].name));
 	return place_exports(in, &e, ret, ret_imported);
 }
 
@@ -201,12 +206,20 @@ int files_read(const struct invocation *in, const struct files *files, struct so
 		status = add_exports(&e, in, files, 1, ret_error);
 	if (status == EXIT_OK) {
 		status = place_exports(in, &e, ret, ret_imported);
-		ret->name = files->n == 1 ? source_file(ret, 1)->name :
-		                            files_to_shell_words(&in->set, files, &ret_imported->arena);
+		bool is_one_word = files->n == 1 && (!in->set.topologies.len || in->set.outputs_directory);
+		ret->name = is_one_word ? source_file(ret, 1)->name :
+		                          files_to_shell_words(&in->set, files, &ret_imported->arena);
 		return status;
 	}
 	exports_end(&e);
 	return status;
+}
+
+void note_unused_topology(const struct options *set, const struct source *source,
+                          const struct imported *imported)
+{
+	if (set->topologies.len && (!imported->any || imported->manifests))
+		print_note("%s: --topology is ignored, because it applies only to exports", source->name);
 }
 
 enum load_result load_files(struct source *source, const struct imported *imported,

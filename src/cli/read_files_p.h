@@ -35,11 +35,14 @@ int files_read(const struct invocation *in, const struct files *files, struct so
 /* As files_read, for at least one export that was read already. Takes ownership of `sources`. */
 int import_sources(const struct invocation *in, struct source *sources, size_t n,
                    struct source *ret, struct imported *ret_imported);
+/* Says so if --topology has no effect on the files that were read. */
+void note_unused_topology(const struct options *set, const struct source *source,
+                          const struct imported *imported);
 /* Loads the model after it added the findings of the import, and sets positions in exports. */
 enum load_result load_files(struct source *source, const struct imported *imported,
                             struct diag_list *diags, struct model **ret_model);
 
-/* Returns the files as words of a command line, for commands that messages recommend. */
+/* Returns the files and --topology as words of a command line, for commands in messages. */
 const char *files_to_shell_words(const struct options *set, const struct files *files,
                                  struct arena *a);
 

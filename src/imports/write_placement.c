@@ -443,10 +443,16 @@ void import_json(FILE *out, const struct inventory *inv, const struct import_acc
 		json_close(&j);
 	}
 	json_close(&j);
-	if (account->output) {
+	if (account->output)
+		json_text(&j, "output", account->output);
+	else
+		json_add_null(&j, "output");
+	if (account->placement)
+		json_text(&j, "placement", account->placement);
+	if (account->output || account->placement) {
 		int64_t machines = 0;
 
-		json_add(&j, "output: %s, levels: [", account->output);
+		json_add(&j, "levels: [");
 		VEC_EACH(level, &inv->levels)
 			json_text(&j, NULL, level->name);
 		json_add(&j, "], down: [");
@@ -457,8 +463,6 @@ void import_json(FILE *out, const struct inventory *inv, const struct import_acc
 		}
 		json_add(&j, "], machines: %jd, groups: %zu, copies: %zu", machines, inv->shards.len - 1,
 		         inv->replicas.len);
-	} else {
-		json_add_null(&j, "output");
 	}
 	diagnostics_json(&j, "diagnostics", account->source, inv->diags);
 	json_end(&j);

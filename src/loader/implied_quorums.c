@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "loader/system/system_p.h"
+#include "model/names.h"
 
 /* A service that lacks its quorum. */
 struct lacking_service {
@@ -96,12 +97,15 @@ static uint32_t count_place(const domain_id *places, uint32_t n, domain_id place
 	return count;
 }
 
-/* A node can have copies of many shards, but only one of each: two in a domain are two nodes. */
-static void add_nodes_of_shard(struct quorum_members *q, const domain_id *places,
-                               const struct roleset *set)
+/*
+ * A node can have copies of many shards, but only one of each: two in a domain are two nodes. The
+ * placeholder for lost shards is no node.
+ */
+static void add_nodes_of_shard(struct quorum_members *q, const struct model *m,
+                               const domain_id *places, const struct roleset *set)
 {
 	for (uint32_t i = 0; i < set->len; i++)
-		if (role_info[set->roles[i]].votes &&
+		if (role_info[set->roles[i]].votes && strcmp(place_name(m, places[i]), UNASSIGNED_NAME) &&
 		    count_place(q->places, q->n, places[i]) < count_place(places, i + 1, places[i]))
 			add_member(q, places[i], ROLE_VOTER);
 }
@@ -125,7 +129,7 @@ static void add_members_of(const struct loader *l, const struct lacking_service 
 		const struct roleset *set = &b->rolesets.at[b->shards.at[g].roles];
 
 		if (lacking->premise->runs_in == RUNS_IN_NODES)
-			add_nodes_of_shard(q, places, set);
+			add_nodes_of_shard(q, b->model, places, set);
 		else
 			add_processes_of_shard(q, places, set);
 	}

@@ -10,12 +10,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ranges.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "exports/stops.h"
 #include "loader/doubts_p.h"
 #include "loader/loader.h"
-#include "loader/ranges_p.h"
 #include "loader/settings.h"
 #include "model/build.h"
 #include "model/names.h"

@@ -8,15 +8,27 @@
 #include "loader/loader_p.h"
 
 #define MAX_BAD_STEPS 100 /* limit, because each error may search all names for similar ones */
+#define MAX_RANGE_ACTIONS 2000000u /* in the steps of a section that have ranges */
 
 static const char a_step[] = "a step like 'kill us-east-1a and drain rack-1'";
 
 struct scenario_reader {
 	struct model *m;
 	unsigned bad;
+	size_t range_actions;
 	VEC(struct scenario) scenarios;
 	VEC(struct lesson_step) lesson;
 };
+
+/* Counts the actions of the steps from `first` on, if their text can have ranges. */
+static void count_range_actions(struct scenario_reader *p, const char *text,
+                                const step_list *steps, size_t first)
+{
+	if (!strstr(text, ".."))
+		return;
+	for (size_t i = first; i < steps->len; i++)
+		p->range_actions += steps->at[i].nactions;
+}
 
 /* Appends the steps of a text. If it is invalid or empty, reports an error and returns false. */
 static bool parse_steps(struct loader *l, struct scenario_reader *p, struct scalar s,
@@ -27,12 +39,19 @@ static bool parse_steps(struct loader *l, struct scenario_reader *p, struct scal
 
 	if (!s.text || p->bad >= MAX_BAD_STEPS)
 		return false;
+	if (p->range_actions > MAX_RANGE_ACTIONS) {
+		error_at(l, TOO_MANY_NODES, s.pos, "the ranges in steps expand to more than %u actions",
+		         MAX_RANGE_ACTIONS);
+		p->bad = MAX_BAD_STEPS;
+		return false;
+	}
 	if (!actions_parse_text(p->m, s.text, &p->m->arena, steps, &why)) {
 		struct diag *d = error_at(l, code, s.pos, "%s", why);
 		load_error_identity(&l->errors, d, "%s", actions_released_why(p->m, s.text, &l->arena));
 	} else if (steps->len == before) {
 		error_at(l, code, s.pos, "step without actions");
 	} else {
+		count_range_actions(p, s.text, steps, before);
 		return true;
 	}
 	p->bad++;

@@ -74,6 +74,22 @@ static void read_draft_rate(struct loader *l, void *target, const struct field *
 	*(struct scalar *)FIELD_TARGET(target, field) = take_text(l, "a rate");
 }
 
+/* People write a number for each datacenter, as in Cassandra's CQL. */
+static void read_draft_factor(struct loader *l, void *target, const struct field *field)
+{
+	if (!is_at(l, EVENT_MAPPING)) {
+		read_setting(l, target, field);
+		return;
+	}
+	struct diag *d = error_at(l, WRONG_TYPE, current_event(l)->pos,
+	                          "'replication_factor' is a single number, not a mapping");
+
+	load_error_identity(&l->errors, d, "expected text, found a mapping");
+	add_hint(l, d, "write 'replication_factor: 3'; in Cassandra and ScyllaDB, it applies to each "
+	         "datacenter. If the numbers differ, list the replicas under 'shards'");
+	events_skip(l->events);
+}
+
 static const struct field service_fields[] = {
 	{"groups", read_draft_shards, 0},
 	{"shards", read_draft_shards, 0},
@@ -87,7 +103,7 @@ static const struct field service_fields[] = {
 	{"traffic", read_draft_rate, offsetof(struct service_draft, traffic)},
 	{"size", read_draft_size, offsetof(struct service_draft, size)},
 	{"load", read_draft_rate, offsetof(struct service_draft, load)},
-	{"replication_factor", read_setting, offsetof(struct service_draft, factor)},
+	{"replication_factor", read_draft_factor, offsetof(struct service_draft, factor)},
 	LAYER_FIELDS(struct service_draft, layer),
 };
 enum { NSERVICE_FIELDS = COUNT_OF(service_fields) };

@@ -6,6 +6,7 @@
 #include "base/did_you_mean.h"
 #include "base/mem.h"
 #include "base/prose.h"
+#include "base/ranges.h"
 #include "base/table.h"
 #include "base/text.h"
 #include "model/actions_p.h"
@@ -38,6 +39,7 @@ struct parser {
 	enum verb nverbs; /* that messages know */
 	bool released; /* use the first released wording in messages, for the identity of findings */
 	bool single_step; /* the text is from sb_add_step(), which names no scenarios */
+	uint64_t expanded; /* number of names that ranges have expanded to */
 	const char *why;
 };
 
@@ -381,15 +383,54 @@ static bool parse_operand(struct parser *p, size_t n, struct action *a)
 	return parse_place(p, word, a->place == NO_PLACE ? &a->place : &a->other);
 }
 
+/* Returns whether the current word is meant as a range of domains, such as "n(1..3)". */
+static bool is_at_range(const struct parser *p, enum verb verb, size_t n)
+{
+	const char *word = p->words[p->at];
+
+	return !p->released && operand_at(verb, n) != OPERAND_SERVICE && strchr(word, '(') &&
+	       strstr(word, "..") && !names_place(p, word);
+}
+
+/* Adds an action for each domain of the range in the current word. */
+static bool parse_range(struct parser *p, struct action a)
+{
+	const char *word = p->words[p->at], *why;
+	CLEANUP(sb_release) struct strbuf name = {0};
+	struct range range;
+
+	if (!range_parse(&range, word, strlen(word), &why))
+		return complain_of(p, word, ": %s", why);
+	p->expanded += range.count;
+	if (p->expanded > MAX_DOMAINS)
+		return complain_of(p, word, ": the ranges expand to more than %u names", MAX_DOMAINS);
+	for (uint64_t i = 0; i < range.count; i++) {
+		range_name(&range, i, &name);
+		if (!parse_place(p, sb_text(&name), &a.place))
+			return false;
+		vec_push(&p->actions, a);
+	}
+	return true;
+}
+
+/* Adds an action for the current word, which is operand number `n`. */
+static bool parse_single_operand(struct parser *p, struct action a, size_t n)
+{
+	if (!parse_operand(p, n, &a))
+		return false;
+	vec_push(&p->actions, a);
+	return true;
+}
+
 /* Adds an action for each operand, as in "kill a b". `empty` is the action without an operand. */
 static bool parse_each_operand(struct parser *p, struct action empty, size_t noperands)
 {
 	for (size_t i = 0; i < noperands; i++, p->at++) {
-		struct action a = empty;
+		bool ok = is_at_range(p, empty.verb, i) ? parse_range(p, empty) :
+		                                          parse_single_operand(p, empty, i);
 
-		if (!parse_operand(p, i, &a))
+		if (!ok)
 			return false;
-		vec_push(&p->actions, a);
 	}
 	return true;
 }

@@ -12,8 +12,8 @@
 
 enum table_id {
 	TABLE_LEVELS, TABLE_DOMAINS, TABLE_SHARED, TABLE_SHARED_MEMBERS, TABLE_SERVICES, TABLE_NEEDS,
-	TABLE_GRPS, TABLE_REPLICAS, TABLE_OUTCOMES, TABLE_VERDICT, TABLE_TOLERANCES, TABLE_FINDINGS,
-	TABLE_SCENARIOS, TABLE_FLOWS, QUERY_TABLES
+	TABLE_SHARDS, TABLE_REPLICAS, TABLE_OUTCOMES, TABLE_VERDICT, TABLE_TOLERANCES, TABLE_FINDINGS,
+	TABLE_SCENARIOS, TABLE_FLOWS, TABLE_GRPS, QUERY_TABLES
 };
 
 struct scenario_step { uint32_t scenario, step; };
@@ -60,7 +60,7 @@ void add_traffic_table(struct query *q);
 void add_whatif_tables(struct query *q);
 void add_check_tables(struct query *q);
 
-/* Columns that `grps` and `outcomes` share. */
+/* Columns that `shards` and `outcomes` share. */
 enum outcome_column {
 	OUTCOME_STATUS, OUTCOME_WRITES, OUTCOME_READS, OUTCOME_DATA, OUTCOME_RPO, OUTCOME_RTO,
 	OUTCOME_LIVE, OUTCOME_LEADER, OUTCOME_FALLBACK, OUTCOME_SPLIT, OUTCOME_COLUMNS

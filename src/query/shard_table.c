@@ -1,4 +1,4 @@
-/* shard_table - the table `grps`: shards and their current state */
+/* shard_table - the table `shards`: shards and their current state */
 #include "query/query_p.h"
 #include "words/why_words.h"
 
@@ -70,9 +70,12 @@ void add_shard_table(struct query *q)
 {
 	const struct sql_path shard_paths[] = {
 		PATH_BY_ROW(SHARD_ID), PATH_SORTED(SHARD_SERVICE, q->m->nservices)};
-	q->tables[TABLE_GRPS] = (struct sql_relation){
-		"grps", "shards and their current state", TABLE_COLUMNS(shard_columns),
+	q->tables[TABLE_SHARDS] = (struct sql_relation){
+		"shards", "shards and their current state", TABLE_COLUMNS(shard_columns),
 		.paths = arena_copy(&q->arena, shard_paths, sizeof(shard_paths)),
 		.npaths = COUNT_OF(shard_paths),
 		.nrows = q->m->nshards, .value = shard_value, .span = span_shards};
+	q->tables[TABLE_GRPS] = q->tables[TABLE_SHARDS];
+	q->tables[TABLE_GRPS].name = "grps";
+	q->tables[TABLE_GRPS].about = "an older name of the table `shards`";
 }

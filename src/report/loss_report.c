@@ -8,11 +8,12 @@
 #include "words/name_words.h"
 #include "words/phrases.h"
 
-#define SERVICES_SHOWN 16 /* for more services, only the total is computed */
+#define SERVICES_SHOWN 16 /* for more services, the text has only the total */
 
-static bool has_service_rows(const struct model *m)
+/* In a table, the total is the row of a single service. */
+static bool has_service_rows(const struct model *m, enum format format)
 {
-	return m->nservices > 1 && m->nservices <= SERVICES_SHOWN;
+	return m->nservices > 1 && (format != FORMAT_TEXT || m->nservices <= SERVICES_SHOWN);
 }
 
 static void show_chance(struct strbuf *sb, double p)
@@ -78,7 +79,7 @@ static void add_loss_services(struct rows_out *rows, struct analysis *a,
 {
 	const struct model *m = engine_model(analysis_engine(a));
 
-	for (uint32_t s = 0; has_service_rows(m) && s < m->nservices; s++)
+	for (uint32_t s = 0; s < m->nservices; s++)
 		add_loss(rows, a, r, s);
 }
 
@@ -94,11 +95,9 @@ void loss_print(FILE *out, enum format format, struct analysis *a, const struct 
 		rows = rows_json(&j, NULL, columns, COUNT_OF(columns));
 		add_loss(&rows, a, r, NO_SERVICE);
 		rows_done(&rows);
-		if (has_service_rows(m)) {
-			rows = rows_json(&j, "services", columns, COUNT_OF(columns));
-			add_loss_services(&rows, a, r);
-			rows_done(&rows);
-		}
+		rows = rows_json(&j, "services", columns, COUNT_OF(columns));
+		add_loss_services(&rows, a, r);
+		rows_done(&rows);
 		json_stopped_early(&j, a);
 		json_end(&j);
 		return;
@@ -109,9 +108,12 @@ void loss_print(FILE *out, enum format format, struct analysis *a, const struct 
 		             r->kill > 1 ? " at once" : "");
 	rows = format == FORMAT_CSV ? rows_csv(out, columns, COUNT_OF(columns))
 	                            : rows_text(out, 2, columns, COUNT_OF(columns));
-	add_loss_services(&rows, a, r);
+	if (has_service_rows(m, format))
+		add_loss_services(&rows, a, r);
 	add_loss(&rows, a, r, NO_SERVICE);
 	rows_done(&rows);
+	if (m->nservices > 1 && !has_service_rows(m, format))
+		fprintf(out, "--format csv has a row for each of the %u services\n", m->nservices);
 	if (format == FORMAT_TEXT)
 		fputs("scatter width: how many others a domain shares shards with, on average\n"
 		      "shards lost: how many to expect; any lost: how likely it is that there is one\n",

@@ -216,35 +216,37 @@ void busiest_failures_text(FILE *out, const struct model *m, const struct analys
 	loads_free(l);
 }
 
-void worst_json(FILE *out, const char *file, const struct model *m, uint8_t level,
-                const struct worst *w, const struct write_outages *outages)
+void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool complete)
 {
-	struct json j = json_report(out, file);
-	bool proven = !w->undecided && !(outages && outages->incomplete);
+	bool proven = complete && !w->undecided;
 
-	j.model = m;
 	for (enum target t = 0; t < TARGETS; t++)
 		proven &= w->of[t].proven;
-	json_add(&j, "level: %s, size: %u, proven: !%d, worst: {", level_label(m, level), w->size,
+	json_add(j, "level: %s, size: %u, proven: !%d, worst: {", level_label(j->model, level), w->size,
 	         proven);
 	for (enum target t = 0; t < TARGETS; t++) {
-		struct rows_out rows = rows_json(&j, target_names[t], columns, COUNT_OF(columns));
+		struct rows_out rows = rows_json(j, target_names[t], columns, COUNT_OF(columns));
 
-		add_sets(&rows, m, level, w, t);
+		add_sets(&rows, j->model, level, w, t);
 		rows_done(&rows);
 	}
-	json_close(&j);
-	if (outages)
-		json_open_array(&j, "outages");
-	for (uint32_t s = 0; outages && s < m->nservices; s++) {
+	json_close(j);
+}
+
+void write_outages_json(struct json *j, const struct write_outages *outages)
+{
+	const struct model *m = j->model;
+
+	json_open_array(j, "outages");
+	for (uint32_t s = 0; outages->of && s < m->nservices; s++) {
 		const struct write_outage *o = &outages->of[s];
 
 		if (o->place != NO_PLACE)
-			json_add(&j, "{service: name %u, domain: place %u, no_writes_s: seconds %jd, "
+			json_add(j, "{service: name %u, domain: place %u, no_writes_s: seconds %jd, "
 			         "because_of: name %u}", m->services[s].name, o->place, o->delta.pause.length,
 			         m->services[o->delta.pause.cause].name);
 	}
-	json_end(&j);
+	json_close(j);
 }
 
 /* ---- slow domains ---- */

@@ -409,7 +409,8 @@
 	{"FL096", SEVERITY_WARNING, "parameter differs from the cluster",
 	 "The file and the export have different values for this parameter. The file's value is used, so the results may "
 	 "not match the real cluster. 'faultline explain FILE --commands' prints the commands for settings that no other "
-	 "export shows.",
+	 "export shows. 'system' is compared only with variants of the same product, such as synchronous and asynchronous "
+	 "Patroni. Any other system in the file is taken as your choice.",
 	 "orders: {system: kafka, min_insync: 2, groups: {from: {file: topics.txt}}}    # min.insync.replicas=1",
 	 "Update the file to match the cluster, or change the cluster."},
 	{"FL097", SEVERITY_NOTE, "export entries skipped",

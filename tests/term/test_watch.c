@@ -211,6 +211,35 @@ static void a_server_without_a_first_answer__is_down_until_it_answers(void **sta
 		remove_file(files[i]);
 }
 
+static void a_command_that_fails_at_first__is_tried_again(void **state)
+{
+	char where[64], path[64];
+	const char *const env[] = {where, path, NULL};
+
+	(void)state;
+	snprintf(where, sizeof(where), "TMPDIR=%s", folder);
+	snprintf(path, sizeof(path), "PATH=%s", folder);
+	write_tool("kafka-topics.sh", "#!/bin/sh\n"
+	           "printf 'Topic: t\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1,2\\n'\n");
+	write_tool("kafka-broker-api-versions.sh", "#!/bin/sh\nexit 1\n");
+	write_tool("kafka-metadata-quorum.sh", "#!/bin/sh\nexit 1\n");
+	struct harness *h = harness_start_with(24, 100, env, (const char *[]){
+		getenv("FAULTLINE"), "connect", "kafka", "b1", "--every=1s", NULL});
+	assert_true(harness_wait(h, "broker-1", PATIENCE));
+
+	write_tool("kafka-broker-api-versions.sh", "#!/bin/sh\n"
+	           "printf 'b%s:9092 (id: %s rack: hall-%s) -> (\\n)\\n' 1 1 1 2 2 2\n");
+	assert_true(harness_wait(h, "hall-2", PATIENCE));
+	harness_send(h, "y");
+	assert_true(harness_wait(h, "put in your own exports", PATIENCE));
+	harness_send(h, "q");
+	assert_int_equal(harness_stop(h), 0);
+	harness_free(h);
+	remove_file("kafka-topics.sh");
+	remove_file("kafka-broker-api-versions.sh");
+	remove_file("kafka-metadata-quorum.sh");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -219,6 +248,7 @@ int main(void)
 		cmocka_unit_test(a_later_look__does_not_disturb_the_screen),
 		cmocka_unit_test(what_goes_down__is_the_first_step),
 		cmocka_unit_test(a_server_without_a_first_answer__is_down_until_it_answers),
+		cmocka_unit_test(a_command_that_fails_at_first__is_tried_again),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);

@@ -28,6 +28,7 @@ WRITERS = {"batches": "batches_report.c", "can": "can_report.c", "compare": "com
 FILES = ["tests/cases/exports-as-files/topics.txt", "tests/cases/exports-as-files/brokers.txt"]
 KAFKA, HOSTS, EDGE = "topologies/kafka-like.yaml", "topologies/when-hosts-fail.yaml", "topologies/anycast-edge.yaml"
 RUNS = (["import", *FILES, "--format=json", "-o", "/dev/null", "--force"],
+        ["import", *FILES, "--format=json"],
         ["import", "tests/cases/import-empty/noise.txt", "--format=json", "-o", "/dev/null", "--force"],
         ["check", "tests/cases/check-include/twice.yaml", "--format=json"],
         ["can", KAFKA, "drain", "b-rack-1", "--format=json"], ["can", HOSTS, "drain", "h1", "--format=json"],
@@ -49,6 +50,7 @@ CHANGES = ((r"^  orders:", "  sales:"), (r"orders-0:", "orders-zero:"), (r"c-rac
 SAME = [(r"^(steps\[\]|a|b)\.(?=(killed|drained|slow|cuts|services|repair|leaders|load|groups)\b)", ""), # states of whatif
         (r"^differ\[\]\.[ab]\.", "groups[]."),
         (r"^services\[\]\.(?=(replica_sets|scatter_width|expected_unsafe|some_group)\b)", ""), # odds --kill
+        (r"^levels\[\]\.(?=(level|size|proven|worst)\b)", ""), # worst without --level
         (r"^fleet\.some_group\.(writes|reads|data)\.", "some_group."),
         (r"^files\[\]\.suppressed\[\]\.(?!reason)", "files[].diagnostics[].")]
 # Keys that are names from the file, or words of a result.

@@ -25,6 +25,7 @@ static const struct option_row batches_options[] = {
 	AFTER_ROW,
 	ASSUME_ROW,
 	BUDGET_ROW,
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 

@@ -35,8 +35,10 @@ static const struct option_row can_options[] = {
 	           .help = "read a running cluster, as 'connect' does: etcd, or 'kafka b1:9092'"),
 	OPTION_ROW(0, "dry-run", OPTION_FLAG, dry_run,
 	           .help = "with --connect: print the commands without running them"),
+	FORGET_ROW,
 	AFTER_ROW,
 	ASSUME_ROW,
+	TOPOLOGY_ROW,
 	COLOUR_ROW,
 	OPTIONS_END,
 };
@@ -203,14 +205,20 @@ static int run(const struct invocation *in)
 	/* a cluster can be out of reach for a while, but a command that never works has a mistake */
 	unsigned first_attempts = uses_command_output(in) ? 3 : 1;
 	bool has_answered = false;
+	struct invocation ask = *in;
 
 	for (unsigned attempt = 1;; attempt++) {
-		int status = uses_command_output(in) ? answer_for_output(in, in->set.wait.text ? end : 0) :
-		                                       command_input_run(in);
+		double deadline = in->set.wait.text ? end : 0;
+		int status = uses_command_output(in) ? answer_for_output(&ask, deadline) :
+		                                       command_input_run(&ask);
 		double left = end - monotonic_now();
 
+		ask.set.forget = false; /* a member that disappears during the wait has failed */
 		has_answered |= status == EXIT_FINDINGS;
 		bool can_return = has_answered || attempt < first_attempts;
+		if (status == EXIT_IO && !can_return && attempt > 1 && left >= 1)
+			print_note("not waiting any longer: none of the first %u attempts could read the "
+			           "cluster", attempt);
 		if ((status != EXIT_FINDINGS && (status != EXIT_IO || !can_return)) || left < 1)
 			return status == BROKEN_FILE ? EXIT_FINDINGS : status;
 		fflush(stdout);
@@ -239,6 +247,8 @@ static int check(struct invocation *in)
 		return report_usage_error("use either files or --connect");
 	if (in->set.dry_run && !in->set.connect)
 		return report_usage_error("--dry-run needs --connect");
+	if (in->set.forget && !in->set.connect)
+		return report_usage_error("--forget needs --connect");
 	if (uses_command_output(in) && in->nbefore == in->nwords && !in->set.connect)
 		return report_usage_error("no cluster; use: faultline can FILE %s ..., or: faultline can "
 		                          "%s ... -- COMMAND", in->words[0], in->words[0]);

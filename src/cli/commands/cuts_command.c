@@ -27,6 +27,7 @@ static const struct option_row cuts_options[] = {
 	AFTER_ROW,
 	BUDGET_ROW,
 	OPTION_ROW('c', "count", OPTION_FLAG, count, .help = "print only the number of sets by level"),
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 

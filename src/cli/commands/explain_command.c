@@ -84,6 +84,7 @@ static int run(const struct invocation *in)
 static const struct option_row explain_options[] = {
 	OPTION_ROW(0, "commands", OPTION_FLAG, commands,
 	           .help = "print only a script that reads the assumed settings from the real cluster"),
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 

@@ -48,6 +48,7 @@ static const struct option_row explore_options[] = {
 	OPTION_ROW('a', "after", OPTION_TEXT, after, .argument = "ACTIONS",
 	           .help = "apply these actions first: \"kill us-1 then heal us-1\""),
 	LOAD_ROW,
+	TOPOLOGY_ROW,
 	NODES_ROW,
 	OPTION_ROW(0, "present", OPTION_FLAG, present,
 	           .help = "presentation mode with large text"),
@@ -65,7 +66,7 @@ static const struct option_row replay_options[] = {
 	OPTIONS_END,
 };
 
-#define NO_EXPLORER "this build has no explorer ('make install' in the source installs one)"
+#define NO_EXPLORER "this build has no explorer ('make all install' in the source installs one)"
 
 #ifdef NOTUI
 

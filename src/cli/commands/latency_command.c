@@ -12,6 +12,7 @@
 static const struct option_row latency_options[] = {
 	TABLE_FORMAT_ROW,
 	AFTER_ROW,
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 

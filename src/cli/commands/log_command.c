@@ -16,6 +16,7 @@
 #include "cli/pipes_p.h"
 #include "cli/text_output_p.h"
 #include "exports/inventory.h"
+#include "loader/load_quietly.h"
 #include "report/explorations.h"
 #include "store/saved_file.h"
 
@@ -154,6 +155,32 @@ static int export_to_file(const char *path, const struct saved_session *e,
 	return status;
 }
 
+static bool is_valid_text(const struct strbuf *text)
+{
+	struct model *m = load_text_quietly(sb_text(text), text->len);
+	bool is_valid = m != NULL;
+
+	model_free(m);
+	return is_valid;
+}
+
+/* Prints the scenario, and warns if it would break the saved placement at its end. */
+static void print_scenario(const struct saved_session *e, const struct strbuf *scenario)
+{
+	CLEANUP(sb_release) struct strbuf file = {0};
+
+	printf("\n%s", sb_text(scenario)); /* the placement may not end with a newline */
+	if (!e->text)
+		return;
+	sb_addn(&file, e->text, e->len);
+	if (!is_valid_text(&file)) /* for example, because it includes other files */
+		return;
+	sb_addf(&file, "\n%s", sb_text(scenario));
+	if (!is_valid_text(&file))
+		print_note("the placement isn't valid with this text at its end, for example because it "
+		           "has 'scenarios' already; merge them by hand, or use --export FILE.yaml");
+}
+
 static int export(const struct invocation *in, const struct saved_session *e)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
@@ -162,8 +189,8 @@ static int export(const struct invocation *in, const struct saved_session *e)
 	if (e->about.nsteps == e->about.nundone)
 		return report_argument_error("session %lld has no steps to export", (long long)e->about.id);
 	sb_add_scenario(&text, e);
-	if (strcmp(in->set.export, "-") == 0) /* the placement may not end with a newline */
-		printf("\n%s", sb_text(&text));
+	if (strcmp(in->set.export, "-") == 0)
+		print_scenario(e, &text);
 	else
 		status = export_to_file(in->set.export, e, &text);
 	return status;

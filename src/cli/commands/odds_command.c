@@ -28,6 +28,7 @@ static const struct option_row odds_options[] = {
 	           .help = "with --kill: level of the failing domains"),
 	OPTION_ROW('s', "seed", OPTION_NUMBER, seed, .argument = "N", .least = 1, .most = SEED_MOST,
 	           .help = "random seed for simulated results (default: 1)"),
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 
@@ -95,6 +96,7 @@ const struct command odds_command = {
 		"dependencies. For other shards, the result may be an interval. Also ranks domains by\n"
 		"importance: how much an outage-free domain would help. FILE can be '-' for standard\n"
 		"input.\n\n"
+		"With --after, shards that are already broken count with a probability of 1.\n\n"
 		"With --kill N and --level, computes the probability of data loss when N random\n"
 		"domains of that level fail at the same time.\n\n"
 		"  faultline odds cluster.yaml --after \"kill us-east-1a\"\n"

@@ -39,6 +39,7 @@ static const struct option_row render_options[] = {
 	OPTION_ROW(0, "ascii", OPTION_FLAG, ascii, .help = "ASCII only"),
 	SCENARIO_ROW,
 	LOAD_ROW,
+	TOPOLOGY_ROW,
 	NODES_ROW,
 	OPTIONS_END,
 };

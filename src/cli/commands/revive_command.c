@@ -9,6 +9,7 @@ static const struct option_row revive_options[] = {
 	FORMAT_ROW,
 	AFTER_ROW,
 	BUDGET_ROW,
+	TOPOLOGY_ROW,
 	COLOUR_ROW,
 	OPTIONS_END,
 };

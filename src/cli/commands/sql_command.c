@@ -28,6 +28,7 @@ static const struct option_row sql_options[] = {
 	OPTION_ROW(0, "budget", OPTION_TIME, sql_time, .argument = "TIME", .least = 1,
 	           .help = "CPU time limit (default: 1m)"),
 	OPTION_ROW('t', "tables", OPTION_FLAG, tables, .help = "list the tables and their columns"),
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 
@@ -184,7 +185,9 @@ const struct command sql_command = {
 		"current state, most findings of 'check' and the results of what-if actions. --tables\n"
 		"lists the tables. Queries can't modify anything or read other files. FILE can be '-' for\n"
 		"standard input.\n\n"
-		"  faultline sql cluster.yaml \"SELECT name, status FROM grps\" --after \"kill us-1\"\n"
+		"The table 'findings' has the results of the built-in rules with everything up, before\n"
+		"ignore comments and settings apply. It lacks findings of custom rules and of imports.\n\n"
+		"  faultline sql cluster.yaml \"SELECT name, status FROM shards\" --after \"kill us-1\"\n"
 		"  faultline sql cluster.yaml \"SELECT d.path, v.lost FROM domains d,\n"
 		"      verdict('kill ' || d.word) v WHERE d.level = 'rack' ORDER BY v.lost DESC\"\n\n"
 		"Exit status: 0 success; 1 invalid file; 2 usage error or failed query; 3 read or write\n"

@@ -18,6 +18,7 @@ static const struct option_row traffic_options[] = {
 	           .help = "text: number of links per level and of failures to list (default: 10)"),
 	AFTER_ROW,
 	BUDGET_ROW,
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 

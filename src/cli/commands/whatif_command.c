@@ -19,6 +19,7 @@ static const struct option_row whatif_options[] = {
 	FAIL_ON_OUTAGE_ROW("a shard stops, may lose data (also by a split brain) or pauses for too long (more than its service's 'rto', else 10s or more)"),
 	OPTION_ROW(0, "against", OPTION_TEXT, against, .argument = "ACTIONS",
 	           .help = "compare with the state after these actions or this scenario"),
+	TOPOLOGY_ROW,
 	NODES_ROW,
 	OPTION_ROW(0, "steps", OPTION_FLAG, steps, .help = "with JSON: include the state after each "
 	                                                   "step"),

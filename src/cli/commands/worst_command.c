@@ -7,6 +7,7 @@
 #include "cli/error_messages_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
+#include "report/json.h"
 #include "report/worst_report.h"
 
 #define TOP_DEFAULT 10
@@ -15,7 +16,7 @@
 static const struct option_row worst_options[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('l', "level", OPTION_TEXT, level, .argument = "LEVEL",
-	           .help = "level of the failing domains, or 'shared' (default: all levels; JSON needs one)"),
+	           .help = "level of the failing domains, or 'shared' (default: all levels)"),
 	OPTION_ROW('n', "size", OPTION_NUMBER, max, .argument = "N", .least = 1, .most = WORST_MAX_SIZE,
 	           .help = "number of simultaneous failures, 1 to 8 (default: 1)"),
 	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = TOP_MOST,
@@ -26,6 +27,7 @@ static const struct option_row worst_options[] = {
 	LOAD_ROW,
 	AFTER_ROW,
 	BUDGET_ROW,
+	TOPOLOGY_ROW,
 	OPTIONS_END,
 };
 
@@ -35,6 +37,7 @@ struct worst_question {
 	bool has_outages;              /* for single failures, if services need others */
 	struct write_outages outages;
 	struct rows_out rows; /* for all levels; not used for JSON */
+	struct json json;
 };
 
 static void print_level(const struct invocation *in, struct command_input *s,
@@ -45,11 +48,15 @@ static void print_level(const struct invocation *in, struct command_input *s,
 	analysis_worst(s->analysis, level, (uint32_t)q->size, (size_t)q->top, &w);
 	if (q->has_outages)
 		add_write_outages(s->analysis, level, &q->outages);
-	if (in->set.format == FORMAT_JSON)
-		worst_json(s->out, s->source.name, s->model, level, &w,
-		           q->has_outages ? &q->outages : NULL);
-	else
+	if (in->set.format != FORMAT_JSON) {
 		worst_rows(&q->rows, s->model, level, &w);
+		return;
+	}
+	if (!q->level)
+		json_add(&q->json, "{");
+	worst_level_json(&q->json, level, &w, !q->outages.incomplete);
+	if (!q->level)
+		json_close(&q->json);
 }
 
 static void print_levels(const struct invocation *in, struct command_input *s,
@@ -66,6 +73,35 @@ static void print_levels(const struct invocation *in, struct command_input *s,
 			print_level(in, s, q, level);
 	if (m->nshared >= q->size)
 		print_level(in, s, q, LEVEL_SHARED);
+}
+
+/* The members of a single level are those of the document. Several levels are a list. */
+static void print_json(const struct invocation *in, struct command_input *s,
+                       struct worst_question *q)
+{
+	q->json = json_report(s->out, s->source.name);
+	q->json.model = s->model;
+	if (!q->level)
+		json_open_array(&q->json, "levels");
+	print_levels(in, s, q);
+	if (!q->level)
+		json_close(&q->json);
+	if (q->has_outages)
+		write_outages_json(&q->json, &q->outages);
+	json_end(&q->json);
+}
+
+static void print_table(const struct invocation *in, struct command_input *s,
+                        struct worst_question *q)
+{
+	q->rows = worst_begin(s->out, (enum format)in->set.format, s->source.name, s->model,
+	                      (uint32_t)q->size);
+	print_levels(in, s, q);
+	rows_done(&q->rows);
+	if (q->outages.of && in->set.format == FORMAT_TEXT)
+		write_outages_text(s->out, s->model, &q->outages, (size_t)q->top);
+	if (q->size == 1 && in->set.format == FORMAT_TEXT)
+		busiest_failures_text(s->out, s->model, s->analysis, q->level);
 }
 
 /* ---- slow domains ---- */
@@ -98,8 +134,6 @@ static int check(struct invocation *in)
 {
 	if (in->set.slow && in->set.max > 1)
 		return report_usage_error("--slow tries one domain after the other; " "leave --size out");
-	if (in->nwords && in->set.format == FORMAT_JSON && !in->set.level && !in->set.slow)
-		return report_usage_error("JSON needs a single level; add --level LEVEL");
 	return require_one_file(in);
 }
 
@@ -113,18 +147,12 @@ static int answer(const struct invocation *in, struct command_input *s)
 	int status = level_option(in, s->model, &q.level);
 	if (status != EXIT_OK)
 		return status;
-	if (in->set.format != FORMAT_JSON)
-		q.rows = worst_begin(s->out, (enum format)in->set.format, s->source.name, s->model,
-		                     (uint32_t)q.size);
 	for (uint32_t i = 0; i < s->model->nservices && q.size == 1; i++)
 		q.has_outages |= in->set.format != FORMAT_CSV && s->model->services[i].nneeds;
-	print_levels(in, s, &q);
-	if (in->set.format != FORMAT_JSON)
-		rows_done(&q.rows);
-	if (q.outages.of && in->set.format == FORMAT_TEXT)
-		write_outages_text(s->out, s->model, &q.outages, (size_t)q.top);
-	if (q.size == 1 && in->set.format == FORMAT_TEXT)
-		busiest_failures_text(s->out, s->model, s->analysis, q.level);
+	if (in->set.format == FORMAT_JSON)
+		print_json(in, s, &q);
+	else
+		print_table(in, s, &q);
 	free(q.outages.of);
 	return status;
 }

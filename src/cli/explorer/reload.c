@@ -192,6 +192,18 @@ static const char *find_way_to_fix(const struct ui *ui, struct arena *arena)
 	return way.len ? arena_strdup(arena, sb_text(&way)) : NULL;
 }
 
+/* Lists the files to read again. A command that failed at first can have an output by now. */
+static void list_current_files(const struct explorer_session *s, word_list *ret)
+{
+	const struct files *before = &s->current->files;
+
+	if (s->poller)
+		import_poller_add_outputs(s->poller, ret);
+	for (size_t i = 0; i < before->n; i++)
+		if (!s->poller || !list_has(ret, before->paths[i]))
+			vec_push(ret, before->paths[i]);
+}
+
 /* Reloads the file, or keeps the old model if that fails. `asked`: always show the result. */
 static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
 {
@@ -208,7 +220,10 @@ static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
 	if (moves) {
 		ok = explorer_apply_moves(w, old, moves, nmoves, &why);
 	} else if (is_on_disk(old)) {
-		ok = explorer_reload_from(s, w, &old->files, load, &why);
+		CLEANUP(vec_release) word_list paths = {0};
+
+		list_current_files(s, &paths);
+		ok = explorer_reload_from(s, w, &(struct files){paths.at, paths.len}, load, &why);
 	} else if (old->original) { /* for the example, a lesson or standard input */
 		source_from_text(&w->subject.source, arena_strdup(&w->subject.arena, name), old->original,
 		                 old->original_len);

@@ -527,12 +527,16 @@ static bool handle_failure(struct import_poller *l, const struct strbuf *why, bo
 	return l->interrupted ? end_round(l, trouble) : run_next(l, l->running + 1, trouble);
 }
 
+/* A command that has never worked is tried again as long as its missing output is a doubt. */
+static bool runs_again(const struct import_poller *l, size_t i)
+{
+	return !l->options.runs[i].once && (l->outputs[i].worked || l->outputs[i].doubted);
+}
+
 /* Starts a command and the following ones until one runs. Returns whether outputs have changed. */
 static bool run_next(struct import_poller *l, size_t next, struct strbuf *trouble)
 {
-	/* one without an output after the first round isn't imported */
-	while (next < l->options.nruns && !l->first &&
-	       (!l->outputs[next].worked || l->options.runs[next].once))
+	while (next < l->options.nruns && !l->first && !runs_again(l, next))
 		next++;
 	l->running = next;
 	if (is_idle(l))

@@ -7,6 +7,7 @@
  *
  * Options such as --topology change the machines of an import and their labels, so they are a part
  * of the hash. For commands without such options, the outputs are imported once more without them.
+ * A run with options that were never used before starts with the members of that import.
  */
 #include "cli/live/known_members_p.h"
 
@@ -40,6 +41,9 @@ struct known_members {
 	char *latest;                  /* the members of the last import, or NULL */
 	char *path;                    /* of the file for this cluster, or NULL */
 	bool forgets;
+	bool were_missing;             /* in the first import */
+	word_list inherited;           /* texts of `plain`, for this import's options */
+	struct arena arena;
 	VEC(const char *) silent;      /* servers that don't answer */
 	struct known_members *plain;   /* the same cluster without options of the import, or NULL */
 };
@@ -101,8 +105,8 @@ static void write_text(const char *path, const char *text)
 
 /* ---- known members ---- */
 
-struct known_members *known_members_new(const struct options *set, const char *sources,
-                                        const char **ret_why)
+static struct known_members *read_known_members(const struct options *set, const char *sources,
+                                                const char **ret_why)
 {
 	struct known_members *k = xcalloc(1, sizeof(*k));
 	CLEANUP(free_pointer) char *journal = find_journal_path(set, ret_why);
@@ -119,11 +123,47 @@ struct known_members *known_members_new(const struct options *set, const char *s
 	return k;
 }
 
-void known_members_share(struct known_members *k, const struct options *set, const char *sources)
+static void add_import_options(struct strbuf *sb, const struct options *set)
 {
-	const char *why;
+	const word_list *lists[] = {&set->topologies, &set->from, &set->level_keys, &set->only,
+	                            &set->except};
 
-	k->plain = known_members_new(set, sources, &why);
+	for (size_t i = 0; i < COUNT_OF(lists); i++)
+		for (size_t k = 0; k < lists[i]->len; k++)
+			sb_addf(sb, "\n%zu %s", i, lists[i]->at[k]);
+}
+
+/* Takes over the members of `plain`. With --level, their locations have other levels. */
+static void inherit_members(struct known_members *k, const struct options *set)
+{
+	VEC_EACH(file, &k->plain->files) {
+		const char *text = file->source.text;
+
+		if (text && set->level_keys.len)
+			text = members_without_locations(text, &k->arena);
+		if (text)
+			vec_push(&k->inherited, text);
+	}
+}
+
+struct known_members *known_members_new(const struct options *set, const char *sources,
+                                        const char **ret_why)
+{
+	CLEANUP(sb_release) struct strbuf with_options = {0};
+
+	sb_add(&with_options, sources);
+	add_import_options(&with_options, set);
+	struct known_members *k = read_known_members(set, sb_text(&with_options), ret_why);
+	if (with_options.len > strlen(sources)) {
+		k->plain = read_known_members(set, sources, ret_why);
+		inherit_members(k, set);
+	}
+	return k;
+}
+
+bool known_members_were_missing(const struct known_members *k)
+{
+	return k->were_missing;
 }
 
 void known_members_forget(struct known_members *k)
@@ -155,6 +195,8 @@ void known_members_offer(struct known_members *k, struct import_options *options
 
 		vec_push(&k->texts, text ? text : "");
 	}
+	for (size_t i = 0; i < k->inherited.len && !k->latest; i++)
+		vec_push(&k->texts, k->inherited.at[i]);
 	options->earlier = k->texts.at;
 	options->nearlier = k->texts.len;
 	options->forgets = k->forgets;
@@ -165,7 +207,8 @@ void known_members_offer(struct known_members *k, struct import_options *options
 
 void known_members_keep(struct known_members *k, const struct imported *imported)
 {
-	bool known = imported->same_cluster != SIZE_MAX;
+	size_t own_texts = k->texts.len - (k->latest ? 0 : k->inherited.len);
+	bool known = imported->same_cluster < own_texts;
 	struct strbuf path = {0};
 
 	if (!imported->members)
@@ -183,6 +226,7 @@ void known_members_keep(struct known_members *k, const struct imported *imported
 	}
 	if (k->path && make_folders_of(k->path))
 		write_text(k->path, imported->members);
+	k->were_missing |= !k->latest && imported->missing;
 	free(k->latest);
 	k->latest = xstrdup(imported->members);
 	k->forgets = false;
@@ -219,5 +263,7 @@ void known_members_free(struct known_members *k)
 		free(file->path);
 	}
 	known_members_free(k->plain);
+	vec_free(&k->inherited);
+	arena_release(&k->arena);
 	free_all(k->files.at, k->texts.at, k->silent.at, k->folder, k->latest, k->path, k);
 }

@@ -18,8 +18,6 @@ struct known_members;
  */
 struct known_members *known_members_new(const struct options *set, const char *sources,
                                         const char **ret_why);
-/* Also remembers the members for commands that read `sources` without options of the import. */
-void known_members_share(struct known_members *k, const struct options *set, const char *sources);
 /* The members that are missing in the next import were removed on purpose. */
 void known_members_forget(struct known_members *k);
 /*
@@ -31,7 +29,9 @@ bool known_members_set_silent(struct known_members *k, const char *const *server
 void known_members_offer(struct known_members *k, struct import_options *options);
 /* Saves the members of an import. */
 void known_members_keep(struct known_members *k, const struct imported *imported);
-/* Saves the members of exports that were read, if known_members_share() was called. */
+/* Returns whether the first import lacked members that earlier runs had seen. */
+bool known_members_were_missing(const struct known_members *k);
+/* Saves the members of exports that were read, for runs with other options of the import. */
 void known_members_keep_shared(struct known_members *k, const struct exports *e);
 void known_members_free(struct known_members *k); /* `k` can be NULL */
 

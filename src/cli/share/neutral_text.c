@@ -19,6 +19,7 @@ struct new_names {
 	const struct model *from, *to;
 	const struct source *source;
 	const struct imported *imported;
+	const char *nodes;
 	VEC(struct new_name) all;
 	struct table index; /* by the hash of `folded`, the old name without differences of case */
 	size_t longest;     /* bytes of the longest name or path that is looked for */
@@ -162,17 +163,25 @@ static void add_file_path(struct new_names *n, const char *path, bool is_typed, 
 	add_path(n, directory, is_typed, "directory");
 }
 
+/* Adds a path as it was typed, and the real one. */
+static void add_file(struct new_names *n, const char *path, const char *now)
+{
+	CLEANUP(free_pointer) char *real = path_real(path);
+
+	add_file_path(n, path, true, now);
+	if (real)
+		add_file_path(n, real, false, now);
+}
+
 static void add_files(struct new_names *n)
 {
 	for (size_t i = 0; n->source && i < source_nfiles(n->source); i++) {
-		const char *name = source_file(n->source, i)->name;
 		const char *now = i < n->to->nfiles ? n->to->files[i] : "placement.yaml";
-		CLEANUP(free_pointer) char *real = path_real(name);
 
-		add_file_path(n, name, true, now);
-		if (real)
-			add_file_path(n, real, false, now);
+		add_file(n, source_file(n->source, i)->name, now);
 	}
+	if (n->nodes)
+		add_file(n, n->nodes, "nodes.json");
 }
 
 static void add_new_names(struct new_names *n)
@@ -254,10 +263,10 @@ static bool *find_word_ends(const char *text, size_t len)
 
 void sb_add_neutral_text(struct strbuf *sb, const struct model *from, const struct model *to,
                          const struct source *source, const struct imported *imported,
-                         const char *text)
+                         const char *nodes, const char *text)
 {
 	struct new_names names = {.from = from, .to = to, .source = source, .imported = imported,
-	                          .longest = 200};
+	                          .nodes = nodes, .longest = 200};
 	CLEANUP(sb_release) struct strbuf composed = {0};
 	CLEANUP(free_pointer) char *line = xstrdup(text);
 	size_t len = squeeze(line, strlen(line), false), n;

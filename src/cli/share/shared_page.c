@@ -11,6 +11,7 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/explorer/lessons_p.h"
+#include "cli/manifest_nodes_p.h"
 #include "cli/share/neutral_names_p.h"
 #include "cli/share/neutral_text_p.h"
 #include "rules/rule_list.h"
@@ -120,15 +121,16 @@ static void add_ignored_files(const struct source *source, ignore_comment_list *
 /* ---- the data of the page ---- */
 
 /* Returns the text of an option on a single line and without control characters. */
-static const char *clean_option(const struct command_input *s, const struct model *renamed,
-                                const char *text, struct arena *arena)
+static const char *clean_option(const struct command_input *s, const struct options *set,
+                                const struct model *renamed, const char *text, struct arena *arena)
 {
 	struct strbuf named = {0}, clean = {0};
 
 	if (!text || !*text)
 		return NULL;
 	if (renamed)
-		sb_add_neutral_text(&named, s->model, renamed, &s->source, &s->imported, text);
+		sb_add_neutral_text(&named, s->model, renamed, &s->source, &s->imported,
+		                    is_file_of_nodes(set->nodes) ? set->nodes : NULL, text);
 	else
 		sb_add(&named, text);
 	for (char *at = named.text; (at = strpbrk(at, "\t\r\n"));)
@@ -163,10 +165,10 @@ static const char *add_file(struct packer *p, const struct command_input *s,
 	CLEANUP(sb_release) struct strbuf text = {0};
 	struct model *renamed = set->rename ? copy_with_neutral_names(s->model) : NULL;
 	struct model m = renamed ? *renamed : *s->model;
-	const char *title = clean_option(s, renamed, set->title, arena);
+	const char *title = clean_option(s, set, renamed, set->title, arena);
 	struct shared_file file = {
 		.name = *s->source.name == '<' ? s->source.name : path_file_name(s->source.name),
-		.say = clean_option(s, renamed, set->say, arena),
+		.say = clean_option(s, set, renamed, set->say, arena),
 		.lesson = set->lesson, .model = &m, .steps = s->steps.at, .nsteps = (uint32_t)s->steps.len,
 	};
 

@@ -7,6 +7,7 @@
 #include "exports/reader_p.h"
 #include "exports/stops.h"
 #include "exports/text/natural_order_p.h"
+#include "model/names.h"
 
 /* ---- outages ---- */
 
@@ -65,7 +66,7 @@ static void add_lost_replicas(struct inventory *inv)
 		machine = r.kind == kind ? machine : find_failed_machine(&r);
 		kind = r.kind;
 		if (machine == NOTHING) { /* it represents all lost ones */
-			machine = inv_machine(&r, slice_of("unassigned"), (struct slice){0});
+			machine = inv_machine(&r, slice_of(UNASSIGNED_NAME), (struct slice){0});
 			inv_set_flags(&r, machine, FOUND_DOWN | FOUND_UNASSIGNED);
 		}
 		inv_doubt_machine(&r, (struct slice){g->at, g->len}, &lost_shard, machine);

@@ -222,6 +222,20 @@ static void read_members(struct saved_members *all, const char *text)
 	}
 }
 
+const char *members_without_locations(const char *members, struct arena *arena)
+{
+	struct text_lines lines = lines_of(slice_of(members));
+	struct strbuf kept = {0};
+
+	while (lines_next(&lines)) {
+		struct slice rest = lines.now, what;
+
+		if (slice_cut(&rest, '\t', &what) && !slice_is(what, "label"))
+			sb_addf(&kept, "%.*s\n", (int)lines.now.len, lines.now.at);
+	}
+	return sb_to_arena(&kept, arena);
+}
+
 static struct saved_machine *saved_machine_named(const struct saved_members *all, const char *name)
 {
 	TABLE_EACH(at, &all->by_name, hash_bytes(name, strlen(name)))

@@ -261,6 +261,7 @@ static void names_in_a_text(void **state)
 		{"10.0.0.71:9092, [fd00::7] and 192.168.1.20.", "address:9092, [address] and address."},
 		{"version 3.5.9 at 10:30:00", "version 3.5.9 at 10:30:00"},
 		{"secret/folder/eu.yaml, folder/eu.yaml", "placement.yaml, placement.yaml"},
+		{"on prod-nodes.json", "on nodes.json"},
 		{"in secret/folder or folder", "in directory or directory"},
 		{"", ""},
 	};
@@ -273,7 +274,7 @@ static void names_in_a_text(void **state)
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
 		CLEANUP(sb_release) struct strbuf sb = {0};
 
-		sb_add_neutral_text(&sb, m, renamed, &source, &imported, cases[i].text);
+		sb_add_neutral_text(&sb, m, renamed, &source, &imported, "prod-nodes.json", cases[i].text);
 		assert_string_equal(sb_text(&sb), cases[i].want);
 	}
 	model_free(renamed);
@@ -290,7 +291,7 @@ static void parts_of_names_in_a_text(void **state)
 	CLEANUP(sb_release) struct strbuf sb = {0};
 
 	(void)state;
-	sb_add_neutral_text(&sb, m, renamed, NULL, NULL,
+	sb_add_neutral_text(&sb, m, renamed, NULL, NULL, NULL,
 	                    "orders, shard orders-0, mails of shop, host db1");
 	assert_string_equal(sb_text(&sb),
 	                    "service-1, shard service-1-0, service-1 of service-1, host host-1");

@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/ranges.h"
 #include "base/text.h"
-#include "loader/ranges_p.h"
 
 #define MAX_DIGITS 10
 

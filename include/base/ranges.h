@@ -1,6 +1,6 @@
 /* ranges - names with ranges, such as "node-(1..9)" */
-#ifndef LOADER_RANGES_P_H
-#define LOADER_RANGES_P_H
+#ifndef BASE_RANGES_H
+#define BASE_RANGES_H
 
 #include <stdbool.h>
 #include <stddef.h>
