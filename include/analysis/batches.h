@@ -45,6 +45,7 @@ struct batch {
 	/* shards with the least headroom first, then in file order */
 	struct low_headroom_shard tightest[BATCH_TIGHTEST];
 	uint32_t ntightest;
+	uint32_t unreadable; /* shards that accept writes meanwhile, but serve no reads */
 	uint32_t paused; /* shards that pause writes, for example until a standby is promoted */
 	duration pause;  /* longest of these pauses; DURATION_NONE: unknown */
 };

@@ -52,6 +52,7 @@ struct maintenance_answer {
 
 	/* If not allowed, what to do first. At most one of `returns` and `moves` has elements. */
 	VEC(struct leader_handover) handovers;      /* of services with a command for it */
+	VEC(uint32_t) incomplete; /* services whose members are back, but wait for an operator */
 	VEC(struct action) returns;          /* failed domains that must come back before the step */
 	VEC(struct replica_move) moves; /* replica moves that allow the step, for the first shards */
 	/* no free machine helps: each `to` only stands for a new machine in the same parent domain */

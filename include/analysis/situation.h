@@ -25,6 +25,7 @@ struct situation {
 	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
 	bool is_final;      /* the missing data is permanently lost */
 	bool is_stateless;
+	bool side_is_guessed; /* as in struct shard_why */
 	/* in a partition, a replica on the reported side, and one on a second side that writes */
 	uint16_t speakers[2]; /* NO_PEER for none */
 };

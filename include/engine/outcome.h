@@ -73,6 +73,9 @@ struct outcome {
 	uint16_t empty;        /* replicas that were replaced and have no data yet */
 	uint16_t starting;     /* replicas that are back and wait to start */
 	uint16_t paused;       /* replicas that stopped because they see too few members */
+	uint16_t incomplete;   /* replicas that are back, but lack something: see `returns_without` */
+	bool completed;        /* a `repair` gave such replicas what they lacked in this step */
+	bool stopped_by_shard; /* it only stops because another shard does: see `shard_outage` */
 	/* empty members elected a leader, and its missing data replaced that of the others */
 	bool overwritten;
 	/*

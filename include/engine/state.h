@@ -94,6 +94,9 @@ void state_step(struct state *s, const struct step *step, enum effect *effects);
 /* Applies one action to several places, as a single step. */
 void state_step_on(struct state *s, enum verb verb, const place_id *places, uint32_t n);
 
+/* Heals the places. In the same step, an operator gives the members what they return without. */
+void state_bring_back(struct state *s, const place_id *places, uint32_t n);
+
 bool state_undo(struct state *s); /* false at the start */
 bool state_redo(struct state *s); /* false at the end */
 /* Replaces the undone steps by copies of these, so that state_redo() takes them next. */
@@ -267,6 +270,12 @@ struct shard_why {
 	uint32_t older;
 	uint16_t first_older;
 	uint32_t stopped;                      /* replicas that a `stop` has stopped */
+	uint16_t first_incomplete;             /* of outcome.incomplete */
+	/* why reads stop despite a quorum: the members that are up lack writes, or a recent leader */
+	bool misses_writes, never_synced;
+	uint32_t stopping_shard;               /* with outcome.stopped_by_shard */
+	/* another side of the partition could go on instead, and the larger one was assumed */
+	bool side_is_guessed;
 	/* replaced members that counted before they had the data */
 	uint32_t voted_empty;
 	/*

@@ -26,6 +26,8 @@ bool is_reserved_name(const char *name);
 /* The words for fields of systems, by their enums in model/model.h. They end with NULL. */
 extern const char *const failover_words[];
 extern const char *const electorate_words[];
+extern const char *const returns_without_words[];
+extern const char *const shard_outage_words[];
 extern const char *const empty_words[];
 extern const char *const fencing_words[];
 extern const char *const restart_words[];

@@ -20,6 +20,8 @@ void why_sentence(struct strbuf *sb, const struct shard_why *w);
 /* Each adds one part of the explanation, even if nothing is wrong. */
 void why_write(struct strbuf *sb, const struct shard_why *w);
 void why_read(struct strbuf *sb, const struct shard_why *w);
+/* Adds "v3 is back, but has no vote until 'repair' (vault operator unseal)". */
+void why_incomplete(struct strbuf *sb, const struct shard_why *w);
 void why_data(struct strbuf *sb, const struct shard_why *w);
 
 /* Adds the parts of the RTO, if it has any: "detect 9 s + elect 2 s + reroute 60 s". */

@@ -142,8 +142,25 @@ void restore_cuts(struct state *s, const struct step_record *r)
 		for (size_t i = 0; i < r->cuts.len; i++)
 			vec_push(&s->cuts, r->cuts.at[i]);
 	}
-	if (r->segments_changed)
-		rebuild_segments(s);
+	if (!r->segments_changed)
+		return;
+	rebuild_segments(s);
+	vec_clear(&s->down_at_cut);
+	VEC_EACH(d, &r->down_at_cut)
+		vec_push(&s->down_at_cut, *d);
+	segments_count_reached(&s->segments, s->model, &s->down_at_cut);
+}
+
+void weigh_sides(struct state *s, struct step_record *r)
+{
+	vec_clear(&r->down_at_cut);
+	VEC_EACH(d, &s->down_at_cut)
+		vec_push(&r->down_at_cut, *d);
+	vec_clear(&s->down_at_cut);
+	for (domain_id d = 0; s->segments.n > 1 && d < s->model->ndomains; d++)
+		if (s->gone[d])
+			vec_push(&s->down_at_cut, d);
+	segments_count_reached(&s->segments, s->model, &s->down_at_cut);
 }
 
 /* ---- predictions ---- */
@@ -190,9 +207,19 @@ static enum effect predict_slow(const struct state *s, const struct action *a)
 	return now && now->late_ms == a->late_ms && now->disk == a->disk ? EFFECT_ALREADY : EFFECT_DONE;
 }
 
+static bool has_incomplete_members(const struct state *s)
+{
+	for (transition_id at = 0; at < s->population.len; at++)
+		if (s->population.at[at] && transition_outcome(s->engine, at)->incomplete)
+			return true;
+	return false;
+}
+
 static enum effect predict_repair(const struct state *s, const struct action *a)
 {
 	(void)a;
+	if (has_incomplete_members(s))
+		return EFFECT_DONE;
 	for (domain_id d = 1; d < s->model->ndomains; d++)
 		if (s->gone[d] & GONE_DOWN)
 			return EFFECT_DONE;
@@ -273,6 +300,16 @@ static enum effect do_change(struct state *s, struct step_record *r, const struc
 	return EFFECT_DONE;
 }
 
+/* Members that are back get what they lack with the step, and lost ones are replaced after it. */
+static enum effect do_repair(struct state *s, struct step_record *r, const struct action *a)
+{
+	ARRAY_EACH(sv, s->model->services, s->model->nservices)
+		r->completes |= sv->sem.returns_without != WITHOUT_NOTHING;
+	r->commands |= r->completes;
+	r->changes |= lets_time_pass(a);
+	return EFFECT_DONE;
+}
+
 static enum effect do_cut(struct state *s, struct step_record *r, const struct action *a)
 {
 	if (!add_cut_to_segments(s, a->place, a->other))
@@ -305,7 +342,7 @@ static const struct verb_row {
 	[VERB_ISOLATE] = {predict_cut, do_cut},         [VERB_JOIN] = {predict_cut, do_join},
 	[VERB_ACCEPT] = {predict_command, do_command},  [VERB_ADD] = {predict_command, do_change},
 	[VERB_REMOVE] = {predict_command, do_change},   [VERB_STOP] = {predict_command, do_command},
-	[VERB_REPAIR] = {predict_repair, do_change},    [VERB_SLOW] = {predict_slow, do_slow},
+	[VERB_REPAIR] = {predict_repair, do_repair},    [VERB_SLOW] = {predict_slow, do_slow},
 };
 
 bool is_command(enum verb verb)

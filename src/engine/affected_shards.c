@@ -180,6 +180,9 @@ void find_affected_shards(struct state *s, struct step_record *r)
 	visit_shards_on(s, s->changed.at, s->changed.len);
 	visit_shards_on(s, s->eventful.at, s->eventful.len);
 	visit_unsettled(s);
+	for (uint32_t v = 0; r->completes && v < s->model->nservices; v++)
+		if (s->model->services[v].sem.returns_without)
+			visit_all_shards(s, v);
 	ARRAY_EACH(a, r->step.actions, r->step.nactions) {
 		if (!is_command(a->verb) || changes_members(a))
 			continue;

@@ -31,9 +31,11 @@ static void list_affected(struct state *s)
 	vec_clear(&s->affected);
 	for (size_t i = 0; i < n; i++)
 		vec_push(&s->affected, shards[i]);
-	for (uint32_t v = 0; passed && v < s->model->nservices; v++) {
+	for (uint32_t v = 0; v < s->model->nservices; v++) {
 		const struct service *sv = &s->model->services[v];
-		uint32_t end = passed[v].shared.length ? sv->first_shard + sv->nshards : 0;
+		const bool stops = find_stopping_shard(s, v).shard != NO_SHARD;
+		const bool pauses = passed && passed[v].shared.length;
+		uint32_t end = stops || pauses ? sv->first_shard + sv->nshards : 0;
 
 		for (uint32_t g = sv->first_shard; g < end; g++)
 			if (!(visited[g / 64] >> g % 64 & 1) && accepts_writes(s, g))
@@ -171,6 +173,31 @@ static struct passed_pauses *idle_pauses_before(const struct state *s, const str
 	return idle;
 }
 
+/* Returns the transition of each shard before the last step. The caller frees the array. */
+static transition_id *transitions_before(const struct state *s, const struct step_record *r)
+{
+	transition_id *before = xcalloc(s->model->nshards, sizeof(*before));
+
+	memcpy(before, s->at, s->model->nshards * sizeof(*before));
+	for (size_t i = r->visited.len; i-- > 0;)
+		before[r->visited.at[i].shard] = r->visited.at[i].was;
+	return before;
+}
+
+static void add_shard_outages(const struct state *s, const struct step_record *r, bool by_service,
+                              struct step_delta *ret)
+{
+	CLEANUP(free_pointer) transition_id *before = NULL;
+
+	for (uint32_t v = 0; v < s->model->nservices; v++) {
+		if (find_stopping_shard(s, v).shard == NO_SHARD)
+			continue;
+		if (!before)
+			before = transitions_before(s, r);
+		impact_add_shard_outage(s, v, before, &ret[by_service ? v : 0].took);
+	}
+}
+
 /* Adds up what the last step changed: all in ret[0], or by service. */
 static void add_changes(const struct state *s, bool by_service, struct step_delta *ret)
 {
@@ -191,6 +218,7 @@ static void add_changes(const struct state *s, bool by_service, struct step_delt
 
 		d->pause = longer_pause(d->pause, impact_add_unvisited(&u, v, &d->took));
 	}
+	add_shard_outages(s, r, by_service, ret);
 	free_all(u.visited, u.writers, changes.at, idle);
 }
 

@@ -267,6 +267,8 @@ static void number_needs(struct needs *n, const struct model *m)
 			                                        DURATION_NONE) != 0;
 	}
 	n->any = n->first_need[m->nservices] > 0;
+	ARRAY_EACH(sv, m->services, m->nservices)
+		n->any |= sv->vital_shards != 0;
 }
 
 void needs_init(struct needs *n, const struct model *m)

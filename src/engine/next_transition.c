@@ -90,6 +90,20 @@ unsigned commands_for_shard(const struct state *s, uint32_t shard)
 	return commands;
 }
 
+/* Adds the work of an operator on members that are back. */
+static void add_completions(const struct state *s, uint32_t shard, struct step_input *input)
+{
+	uint8_t *events = s->shard_scratch->events;
+	const uint32_t n = shard_size(s->model, shard);
+
+	if (!s->propagation->r->completes || !shard_semantics(s->model, shard)->returns_without)
+		return;
+	if (!input->events)
+		input->events = memset(events, 0, n);
+	for (uint32_t i = 0; i < n; i++)
+		events[i] |= REPLICA_COMPLETED;
+}
+
 void add_shard_commands(const struct state *s, uint32_t shard, struct step_input *input)
 {
 	unsigned commands = commands_for_shard(s, shard);
@@ -99,6 +113,7 @@ void add_shard_commands(const struct state *s, uint32_t shard, struct step_input
 	input->restore |= commands >> VERB_RESTORE & 1;
 	input->accept |= n && !s->propagation->without_accepts;
 	add_stops(s, shard, input);
+	add_completions(s, shard, input);
 	/* an accept starts all stopped replicas, also those that the same step stops */
 	if (n && !input->events)
 		input->events = memset(events, 0, n);

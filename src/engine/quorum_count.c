@@ -141,12 +141,21 @@ static void count_reads(const struct shard_why *w, struct quorum_count *tightest
 	keep_tighter(tightest, reads);
 }
 
+/* Returns whether the copies that are explained may refuse writes, because others take them. */
+static bool are_writes_elsewhere(const struct shard_why *w)
+{
+	return shard_semantics(w->model, w->shard)->writes_elsewhere &&
+	       w->outcome.writes != ANSWER_NO && w->outcome.status != STATUS_OK;
+}
+
 static struct quorum_count find_tightest(const struct shard_why *w)
 {
 	struct quorum_count tightest = {.up = UINT32_MAX};
 
-	count_terms(w, &w->write, &tightest);
-	count_terms(w, &w->ack, &tightest);
+	if (!are_writes_elsewhere(w)) {
+		count_terms(w, &w->write, &tightest);
+		count_terms(w, &w->ack, &tightest);
+	}
 	if (w->outcome.writes == ANSWER_NO) {
 		count_other_needs(w, &tightest);
 		count_standbys(w, &tightest);

@@ -146,14 +146,21 @@ static void disconnect_by(struct segments *sg, const struct model *m, const stru
 }
 
 /* Counts up to a majority: if a single link is cut, all sides are equal, and the file decides. */
-static void count_reached(struct segments *sg, uint32_t majority)
+void segments_count_reached(struct segments *sg, const struct model *m, const domain_id_list *down)
 {
-	sg->reached = xcalloc(sg->n, sizeof(*sg->reached));
+	if (sg->n == 1)
+		return;
+	const uint32_t majority = (m->ndomains - (uint32_t)down->len) / 2 + 1;
+	CLEANUP(free_pointer) uint32_t *ndown = xcalloc(sg->n, sizeof(*ndown));
+
+	VEC_EACH(d, down)
+		ndown[sg->of[*d]]++;
 	for (uint16_t a = 0; a < sg->n; a++) {
+		uint32_t reached = 0;
+
 		for (uint16_t b = 0; b < sg->n; b++)
-			sg->reached[a] += segments_separated(sg, a, b) ? 0 : sg->size.at[b];
-		if (sg->reached[a] > majority)
-			sg->reached[a] = majority;
+			reached += segments_separated(sg, a, b) ? 0 : sg->size.at[b] - ndown[b];
+		sg->reached[a] = reached < majority ? reached : majority;
 	}
 }
 
@@ -177,7 +184,7 @@ void segments_find_reachable(struct segments *sg, const struct model *m, const s
 	for (size_t i = 0; i < ncuts; i++)
 		disconnect_by(sg, m, &cuts[i], one, in);
 	free_all(one, in);
-	count_reached(sg, m->ndomains / 2 + 1);
+	sg->reached = xcalloc(sg->n, sizeof(*sg->reached));
 }
 
 enum separation segments_separation(const struct segments *sg, uint16_t a, uint16_t b)

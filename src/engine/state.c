@@ -13,6 +13,7 @@ void discard_undo_data(struct state *s, struct step_record *r)
 	vec_free(&r->marks);
 	vec_free(&r->cuts);
 	vec_free(&r->slow);
+	vec_free(&r->down_at_cut);
 	r->forgotten = true;
 }
 
@@ -55,6 +56,7 @@ void reset_to_healthy(struct state *s)
 	marks_start(s);
 	vec_clear(&s->cuts);
 	vec_clear(&s->slow);
+	vec_clear(&s->down_at_cut);
 	segments_rebuild(&s->segments, s->model, NULL, 0);
 	limits_make_room(s);
 	copy_transitions(s, NULL);
@@ -118,6 +120,8 @@ static struct state *copy_without_history(const struct state *from)
 		vec_push(&s->cuts, from->cuts.at[i]);
 	for (size_t i = 0; i < from->slow.len; i++)
 		vec_push(&s->slow, from->slow.at[i]);
+	VEC_EACH(d, &from->down_at_cut)
+		vec_push(&s->down_at_cut, *d);
 	segments_copy(&s->segments, &from->segments, from->model);
 	limits_make_room(s);
 	copy_transitions(s, from);
@@ -213,7 +217,7 @@ void state_free(struct state *s)
 	         s->touched.at, s->affected.at, s->mark, s->gone_by_marks, s->gone, s->counts,
 	         s->events, s->eventful.at, s->at, s->cuts.at, s->slow.at, s->all_cuts.at,
 	         s->answer_counts, s->service_answers, s->limits, s->shard_scratch->unreachable.at,
-	         s->shard_scratch, s);
+	         s->down_at_cut.at, s->shard_scratch, s);
 }
 
 const struct cut *state_cuts(const struct state *s, size_t *ret_n)

@@ -15,6 +15,8 @@
 
 #define MAX_SEGMENTS 4096u /* enough to isolate each of 4095 sites from all others */
 
+typedef VEC(domain_id) domain_id_list;
+
 /*
  * Groups the domains into segments: no partition separates two domains of the same segment. Without
  * partitions there is one segment.
@@ -37,7 +39,9 @@ bool segments_add(struct segments *sg, const struct model *m, const struct cut *
 /* Computes which segments reach each other. Call it after segments_add() for all partitions. */
 void segments_find_reachable(struct segments *sg, const struct model *m, const struct cut *cuts,
                              size_t ncuts);
-/* Both, starting without partitions. There must not be too many of them. */
+/* Then computes `reached`. Domains that are `down` don't count. */
+void segments_count_reached(struct segments *sg, const struct model *m, const domain_id_list *down);
+/* The first two, starting without partitions. There must not be too many of them. */
 void segments_rebuild(struct segments *sg, const struct model *m, const struct cut *cuts,
                       size_t ncuts);
 void segments_copy(struct segments *to, const struct segments *from, const struct model *m);
@@ -68,7 +72,9 @@ struct step_record {
 	VEC(struct slow_mark) slow; /* the slow domains before the step, if it changed them */
 	bool slow_saved;
 	bool segments_changed;    /* by a partition, or by a network that failed or was repaired */
-	bool commands;            /* it has an accept or a restore */
+	domain_id_list down_at_cut; /* that of the state before the step, if it changed segments */
+	bool commands;            /* it has an accept or a restore, or `completes` */
+	bool completes;           /* it has a `repair`, and members may return without something */
 	bool heals;               /* a heal or a replacement had an effect */
 	/* it changes members, or what is known of repairs; undone by replaying the previous steps */
 	bool changes;
@@ -125,6 +131,8 @@ struct state {
 	VEC(struct cut) cuts;        /* in force, in the order of their creation */
 	VEC(struct cut) all_cuts;    /* the same and killed networks */
 	struct segments segments;
+	/* the domains that were down when the segments last changed; later failures move no leader */
+	domain_id_list down_at_cut;
 	VEC(struct slow_mark) slow;
 	/* within a step: a partition was removed, but the segments are not updated yet */
 	bool segments_stale;
@@ -247,8 +255,26 @@ static inline uint8_t assumed_gone(const struct assumed_mark *assumed, const str
  * to the record.
  */
 void apply_actions(struct state *s, struct step_record *r, enum effect *effects);
+/* Finds the larger sides after a change of the segments. Call it once `gone` is up to date. */
+void weigh_sides(struct state *s, struct step_record *r);
 void restore_cuts(struct state *s, const struct step_record *r);
 void restore_slow_marks(struct state *s, const struct step_record *r);
+
+/* ---- shard_outage.c: shards that stop with another one of their service ---- */
+
+/* The shard that stops the others, or NO_SHARD. Their writes always stop. */
+struct stopping_shard { uint32_t shard; bool stops_reads; };
+struct stopping_shard find_stopping_shard(const struct state *s, uint32_t service);
+/* Changes the outcome of a shard of the service, apart from its RTO. */
+void stop_with_shard(struct outcome *o, struct stopping_shard by);
+/*
+ * Adds the shards of a service that have stopped in `s` only because another one has. `before` has
+ * the transitions of all shards before the step.
+ */
+void impact_add_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
+                             struct impact *ret);
+/* Returns the same as find_stopping_shard(), from a cache. It is in need_rto.c. */
+struct stopping_shard state_stopping_shard(const struct state *s, uint32_t service);
 
 /* ---- limits.c: effects of dependencies, by segment ---- */
 

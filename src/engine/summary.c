@@ -46,6 +46,7 @@ static void summarize(const struct state *s)
 
 		if (storage)
 			add_storage_loss(&o, storage);
+		stop_with_shard(&o, state_stopping_shard(s, service));
 		summary_add(&cache->summaries[service], &o, s->population.at[i]);
 		summary_add(&cache->summaries[all], &o, s->population.at[i]);
 	}

@@ -9,6 +9,7 @@
 #include "report/doubts_report_p.h"
 #include "report/export_status.h"
 #include "report/report_p.h"
+#include "report/returns_report_p.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
 #include "words/doubt_words.h"
@@ -87,6 +88,7 @@ static void json_batch(struct json *j, const struct batches_report *r, const str
 	json_places(j, "domains", model_of(r), b->domains, b->n);
 	json_add(j, "groups: %u, as_tight: %u, paused: %u, pause_s: seconds %jd", b->shards,
 	         b->as_tight, b->paused, b->pause);
+	json_add(j, "unreadable: ?%u", b->unreadable);
 	struct rows_out rows = rows_json(j, "tightest", tight_columns, COUNT_OF(tight_columns));
 	ARRAY_EACH(t, b->tightest, b->ntightest) {
 		struct value *v = rows_add(&rows, model_of(r), "shard %u, %u, %u", t->shard, t->left,
@@ -95,6 +97,7 @@ static void json_batch(struct json *j, const struct batches_report *r, const str
 		sb_add_headroom(value_sb(v), r, t->shard, t->transition);
 	}
 	rows_done(&rows);
+	json_completions(j, model_of(r), b->domains, b->n);
 	json_close(j);
 }
 
@@ -224,6 +227,9 @@ static void print_batch_headroom(FILE *out, const struct batches_report *r, cons
 	sb_add(&sb, ": ");
 	sb_add_headroom(&sb, r, b->tightest[0].shard, b->tightest[0].transition);
 	fprintf(out, "    %s\n", sb_text(&sb));
+	if (b->unreadable)
+		print_phrase(out, NULL, "    warning: {count %u|shard serves|shards serve} no reads "
+		             "meanwhile; --keep reads avoids that\n", b->unreadable);
 	if (!b->paused)
 		return;
 	print_phrase(out, NULL, "    {count %u|shard pauses|shards pause} writes during failover",
@@ -231,6 +237,15 @@ static void print_batch_headroom(FILE *out, const struct batches_report *r, cons
 	if (b->pause != DURATION_NONE)
 		print_phrase(out, NULL, " for up to {time %jd}", b->pause);
 	fputc('\n', out);
+}
+
+static void print_completions(FILE *out, const struct batches_report *r, const struct batch *b)
+{
+	CLEANUP(sb_release) struct strbuf sb = {0};
+
+	sb_add_completions(&sb, model_of(r), b->domains, b->n, "\n    when it is back, ");
+	if (sb.len)
+		fprintf(out, "%s\n", sb_text(&sb) + strlen("\n"));
 }
 
 static void print_undrainable(FILE *out, const struct batches_report *r)
@@ -406,6 +421,7 @@ static void batches_text(FILE *out, const struct batches_report *r)
 		sb_add_batch_domains(&sb, r, b);
 		fprintf(out, "  %s\n", sb_text(&sb));
 		print_batch_headroom(out, r, b);
+		print_completions(out, r, b);
 	}
 	print_undrainable(out, r);
 	print_doubts(out, r);

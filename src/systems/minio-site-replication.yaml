@@ -15,4 +15,6 @@ leader: none
 fencing: none                     # sites don't wait for each other
 stale: serve
 lag: 1m                           # no upper bound, see mc admin replicate status; assumed
+returns_without: writes           # until the other sites have sent their backlog
+return_command: wait until mc admin replicate status ALIAS shows no pending objects
 reroute: 60s                      # the load balancer or DNS in front of the sites

@@ -5,9 +5,11 @@ source: "minio/minio cmd/erasure-object.go, cmd/erasure-metadata.go, internal/co
 params:
   drives: 1                       # of each server, if the replicas are servers
   drives_in_set:                  # of each server in an erasure set: as many as sets of up to 16 allow
-    default: $(max(8 * (voters * 8 <= 16 and $drives / 8 * 8 = $drives), max(6 * (voters * 6 <= 16 and $drives / 6 * 6 = $drives), max(5 * (voters * 5 <= 16 and $drives / 5 * 5 = $drives), max(4 * (voters * 4 <= 16 and $drives / 4 * 4 = $drives), max(3 * (voters * 3 <= 16 and $drives / 3 * 3 = $drives), max(2 * (voters * 2 <= 16 and $drives / 2 * 2 = $drives), 1)))))))
-  data:                           # data drives of a set; default parity: 4 for 8 drives or more, 3 for 6 and 7, 2 for 4 and 5, 1 for 2 and 3
-    default: $(voters * $drives_in_set - min(4, voters * $drives_in_set / 2))
+    default: $(max(8 * (voters * 8 <= 16 and $drives / 8 * 8 = $drives), max(7 * (voters * 7 <= 16 and $drives / 7 * 7 = $drives), max(6 * (voters * 6 <= 16 and $drives / 6 * 6 = $drives), max(5 * (voters * 5 <= 16 and $drives / 5 * 5 = $drives), max(4 * (voters * 4 <= 16 and $drives / 4 * 4 = $drives), max(3 * (voters * 3 <= 16 and $drives / 3 * 3 = $drives), max(2 * (voters * 2 <= 16 and $drives / 2 * 2 = $drives), 1))))))))
+  parity:                         # of all pools, by the sets of the first: 4 for 8 drives or more, 3 for 6 and 7, 2 for 4 and 5, 1 for 2 and 3
+    default: $(min(4, voters * $drives_in_set / 2))
+  data:                           # data drives of a set
+    default: $(max(1, voters * $drives_in_set - $parity))
     least: 1
   replication_factor: "$(voters > 16 ? 16 : voters)" # with more drives, they are divided into the largest equal sets of up to 16
   optimize:                       # MINIO_STORAGE_CLASS_OPTIMIZE: is parity raised if drives are offline?
@@ -16,14 +18,16 @@ params:
       availability: majority      # parity is raised by the number of offline drives, up to half the set
       capacity: $(max(($data + $drives_in_set - 1) / $drives_in_set, majority)) # parity is fixed: a write needs as many drives as a read, but more than half
 aliases:
-  parity: {data: $(voters * $drives_in_set - $value)}
-  MINIO_STORAGE_CLASS_STANDARD: {data: $(voters * $drives_in_set - $value), prefix: "EC:"}
+  MINIO_STORAGE_CLASS_STANDARD: {parity: $value, prefix: "EC:"}
   MINIO_STORAGE_CLASS_OPTIMIZE: optimize
-  standard: {data: $(voters * $drives_in_set - $value), prefix: "EC:"}
+  standard: {parity: $value, prefix: "EC:"}
 notes:
   - According to its README, the repository minio/minio has not been maintained since 2026-02-12.
   - With 16 drives and EC:4, new objects can still be written with 5 to 7 drives offline, because their parity is raised. Existing objects can't be read in that state.
   - Each object is in one erasure set. The failure tolerance applies to each set. If a set fails, its share of all objects is unavailable.
+  - "A server that returns doesn't get the objects that it missed, although mc admin info shows its drives as online. Run mc admin heal -r before you restart the next one. A replaced drive is filled automatically."
+  - "Pools aren't independent. The first pool has all locks, so nothing can be read or written while it is down. While a later pool is down, no write works. Name the shards pool-0-set-0, pool-0-set-1 and so on: a shard without 'set' in its name counts as a pool."
+  - A server that goes silent stalls requests for about 30 s. If only its process ends, nothing stalls.
   - "A deployment is ready only if every set has its quorum. Otherwise, the cluster health check returns 503, and a load balancer removes the whole deployment. To model this, set needs: {sets: {mode: pass, of: all}} in the service that uses it."
   - If parity equals data (EC:8 of 16), writes need data + 1 drives. EC:0 needs every drive.
   - The number of drives and nodes determines the size of the sets. For example, 48 drives on 3 nodes form sets of 12 with at most EC:6, and each node has 4 drives of every set.
@@ -58,4 +62,9 @@ ack: insync                       # a shard on every drive that is online
 rebuild: $(($data + $drives_in_set - 1) / $drives_in_set)
 copies_apart: sets
 leader: none
+detect: 30s                       # a ping every 10 s, given up after 20 s (internal/grid/connection.go)
+returns_without: writes           # cmd/mrf.go tries once, and the scanner heals 1 object in 1024 per cycle
+return_command: mc admin heal -r ALIAS
+shard_outage: pools               # cmd/erasure-server-pool.go (NewNSLock, getPoolInfoExistingWithOpts)
+start_empty: accept
 repair: none

@@ -6,7 +6,8 @@ keywords: [dns, bind, named, nsd, knot, nameserver, name-server, unbound]
 notes:
   - Name servers in one building or behind one route can fail together. RFC 2182 has recommended separate locations since 1997.
   - "PowerDNS secondaries never expire a zone and serve increasingly stale data. BIND, NSD and Knot stop serving it after the SOA's expire time (7 days by PowerDNS's default). For these, a failed primary causes an outage a week later. To model this, set `expire: passed` in the service of the zones and need it with `down`."
-  - With a database backend (native mode), each server depends on its copy of the database. Add the database to `needs` with `down`.
+  - "With a database backend (native mode), each server depends on its own copy of the database, primary or standby. List the copies with the system powerdns-database, and need them with {mode: down, in: LEVEL}, where LEVEL is that of a server and its copy."
+  - A new secondary answers REFUSED until it has transferred the zones from the primary. A restarted one still has them.
   - Health-checked Lua records (ifportup, ifurlup) check every 5 s with a timeout of 2 s. If all targets are down, they return all addresses.
   - Caches keep old answers for the TTL. Include this time in the `reroute` of the services that these records point to.
 assumes:
@@ -15,5 +16,6 @@ write: 1
 read: 1
 rebuild: 0
 leader: none
+coordinator: members              # a new server needs the zones
 detect: 2s                        # time until a resolver asks the next name server; varies by resolver
 repair: none

@@ -1,6 +1,6 @@
 about: a majority elects the leader and acknowledges every write
 source: "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, USENIX ATC 2014"
-keywords: [consensus-store, controllers, nomad, docker-swarm, swarm, neo4j, ceph-mon, ceph-mons, ceph-monitors, mon, mons, monitors, journalnode, journalnodes, journal]
+keywords: [consensus-store, controllers, docker-swarm, swarm, neo4j, ceph-mon, ceph-mons, ceph-monitors, mon, mons, monitors, journalnode, journalnodes, journal]
 notes:
   - A group of 2f+1 voters survives the failure of any f voters.
   - Reads also need a majority, because the leader must confirm that it is still the leader.

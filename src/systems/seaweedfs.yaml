@@ -1,12 +1,17 @@
 about: a volume; writes must reach all replicas
 source: "SeaweedFS wiki, replication, failover of master servers, and weed/topology/store_replicate.go, 3.8x; read 2026-11"
-# Define a group for each volume, with its copies as voters. The masters are a separate raft service, needed with 'read-only'.
+# List the volume servers and set `replication`, or define a shard for each volume, with its copies as voters.
+# The masters are a separate raft service, needed with 'read-only'.
 params:
   fsync:                          # -fsync of the bucket or the write request
     default: false
     choices: {false: 30s, true: 0s} # otherwise the kernel writes it back within 30 s
+  placement: all                  # the three digits of the replication, which also sets the number of copies
+aliases:
+  replication: {replication_factor: $(1 + $value / 100 + $value / 10 - $value / 100 * 10 + $value - $value / 10 * 10), placement: $value}
+  defaultReplication: {replication_factor: $(1 + $value / 100 + $value / 10 - $value / 100 * 10 + $value - $value / 10 * 10), placement: $value}
 notes:
-  - "If a copy of a volume is lost, that volume becomes read-only. New files are written to other volumes. The store accepts writes while at least one volume is complete. To model this, use `needs` with `of: any`."
+  - "If a copy of a volume is lost, that volume becomes read-only. New files are written to other volumes, once the master has given up the server. If each volume is a shard, need the store with `of: any`."
   - After a failure, at least one volume must still have all its copies. With replication 001 on two servers, every volume uses both servers, so one failure makes all volumes read-only.
   - Replication xyz means x copies in other datacenters, y in other racks and z on other servers of the same rack. The placement is determined when the volume is created. Only volume.fix.replication checks it later.
   - Lost copies are not replaced automatically. Run volume.fix.replication from a cron job or the master's maintenance scripts.
@@ -23,6 +28,8 @@ write: all
 read: 1
 leader: none
 flush: $fsync
-detect: 5s                        # heartbeat to the master; assumed
+copies_apart: $placement
+new_writes: elsewhere
+detect: 90s                       # until the master assigns no more writes to a silent server
 coordinator: members              # volume.fix.replication asks the master
 repair: none

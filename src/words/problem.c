@@ -36,7 +36,7 @@ static bool has_other_cause(const struct shard_why *w, uint32_t need)
 		more_acks |= !w->ack.tallies[i].holds && w->ack.tallies[i].need > need;
 	return more_acks || !w->replicas || w->outcome.split || w->unmet.service != NO_SERVICE ||
 	       w->waiting || w->frozen_stop || w->voteless || w->outcome.reads == ANSWER_STALE ||
-	       w->outcome.data == DATA_LOST;
+	       w->outcome.data == DATA_LOST || w->outcome.incomplete;
 }
 
 static bool find_missing_votes(const struct shard_why *w, struct missing_votes *ret)
@@ -141,6 +141,8 @@ static bool begins_with_name(const char *text, const struct shard_why *w)
 	const struct verdict_why *all[] = {&w->write, &w->ack, &w->read};
 	bool found = w->voteless && begins_with(text, m, shard_places(m, w->shard)[w->first_voteless]);
 
+	if (w->outcome.incomplete)
+		found |= begins_with(text, m, shard_places(m, w->shard)[w->first_incomplete]);
 	for (size_t v = 0; v < COUNT_OF(all); v++)
 		for (uint32_t i = 0; i < all[v]->ntallies && !found; i++)
 			found = all[v]->tallies[i].short_domain != NO_DOMAIN &&

@@ -172,7 +172,8 @@ static void add_risk_of_running(struct strbuf *sb, const struct shard_why *w,
 static bool lacks_only_votes(const struct shard_why *w, const struct situation *now)
 {
 	return now->quorum.margin == QUORUM_LOST && gravity_of(now) == GRAVITY_OUTAGE && !w->waiting &&
-	       w->viewpoint == NO_PEER && !(now->outcome.rto_parts >> RTO_OPERATOR & 1) &&
+	       !now->outcome.incomplete && w->viewpoint == NO_PEER &&
+	       !(now->outcome.rto_parts >> RTO_OPERATOR & 1) &&
 	       (now->quorum.unit == UNIT_VOTES || now->quorum.unit == UNIT_INSTANCES);
 }
 

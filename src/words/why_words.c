@@ -460,7 +460,7 @@ static void add_inactive_replicas(struct strbuf *sb, const struct shard_why *w)
 	const struct service *sv = &w->model->services[model_service_of(w->model, w->shard)];
 	unsigned by_coordinator = MODE(NEED_FREEZE) | MODE(NEED_READ_ONLY) | MODE(NEED_PASS) |
 	                          MODE(NEED_DOWN);
-	uint32_t n = w->waiting + w->joined;
+	uint32_t n = w->waiting + w->joined + w->outcome.incomplete;
 
 	if (w->unserved) {
 		uint32_t i = 0;
@@ -573,7 +573,9 @@ static void add_read_causes(struct strbuf *sb, const struct shard_why *w, bool w
 	if (sb->len > start || w->need_stops_reads)
 		return;
 	sb_add(sb, separator);
-	if (w->outcome.reads == ANSWER_STALE && w->need_ages)
+	if (w->misses_writes)
+		sb_add(sb, "too few of the replicas that are up have all earlier writes");
+	else if (w->outcome.reads == ANSWER_STALE && w->need_ages)
 		add_dependency(sb, w, MODE(NEED_PASS), "is serving stale reads");
 	else if (w->need_limits)
 		add_limited_dependency(sb, w, with_writes ? ABOUT_BOTH : ABOUT_READS);
@@ -622,22 +624,58 @@ static void add_stale_reads(struct strbuf *sb, const struct shard_why *w)
 {
 	if (w->outcome.reads == ANSWER_STALE && !w->need_ages)
 		sb_add(sb, "; the remaining replicas may serve stale reads");
+	else if (w->never_synced && !w->need_stops_reads)
+		sb_add(sb, "; restarted replicas serve no stale reads until they hear from a leader");
+}
+
+static void add_stopping_shard(struct strbuf *sb, const struct shard_why *w)
+{
+	sb_add_phrase(sb, w->model, "the service %s while {shard %u} is down",
+	              w->outcome.reads == ANSWER_NO ? "stops as a whole" : "accepts no writes",
+	              w->stopping_shard);
 }
 
 void why_write(struct strbuf *sb, const struct shard_why *w)
 {
 	size_t start = sb->len;
 
+	if (w->outcome.stopped_by_shard) {
+		add_stopping_shard(sb, w);
+		return;
+	}
 	if (w->outcome.writes == ANSWER_NO && w->need_stops_writes)
 		add_blocking_dependency(sb, w);
 	add_causes(sb, w, true, false);
 	finish_pieces(sb, start);
 }
 
+void why_incomplete(struct strbuf *sb, const struct shard_why *w)
+{
+	const struct semantics *sem = semantics_of(w);
+	const bool many = w->outcome.incomplete > 1;
+
+	if (many)
+		sb_addf(sb, "%u %s are back, but ", w->outcome.incomplete, member_word(w, true));
+	else
+		sb_add_phrase(sb, w->model, "{place %u} is back, but ",
+		              shard_places(w->model, w->shard)[w->first_incomplete]);
+	if (sem->returns_without == WITHOUT_VOTE)
+		sb_add(sb, many ? "have no vote" : "has no vote");
+	else
+		sb_add(sb, many ? "lack the writes that they missed" : "lacks the writes that it missed");
+	sb_add(sb, " until 'repair'");
+	if (sem->return_command)
+		sb_add_phrase(sb, NULL, " ({text %s})", sem->return_command);
+}
+
 void why_read(struct strbuf *sb, const struct shard_why *w)
 {
 	size_t start = sb->len;
 
+	if (w->outcome.stopped_by_shard && w->outcome.reads == ANSWER_NO) {
+		add_stopping_shard(sb, w);
+		return;
+	}
 	if (w->need_stops_reads)
 		add_blocking_dependency(sb, w);
 	add_causes(sb, w, false, true);
@@ -809,6 +847,12 @@ static void add_events(struct strbuf *sb, const struct shard_why *w)
 		sb_add(sb, "; unclean leader election: a possibly stale replica took over automatically");
 	if (o->started)
 		sb_add(sb, "; an operator started the waiting replicas manually");
+	if (o->incomplete) {
+		sb_add(sb, separator);
+		why_incomplete(sb, w);
+	}
+	if (w->side_is_guessed)
+		sb_add(sb, "; this assumes that the larger side of the partition keeps the service");
 	add_empty_replicas(sb, w);
 	if (o->paused)
 		add_paused_members(sb, w);
@@ -885,6 +929,8 @@ void why_sentence(struct strbuf *sb, const struct shard_why *w)
 		add_split(sb, w);
 	if (o->writes == ANSWER_YES && o->reads == ANSWER_YES)
 		add_replicas_up(sb, w);
+	else if (o->stopped_by_shard)
+		add_stopping_shard(sb, w);
 	else if (!only_waits_to_start(w))
 		add_outage(sb, w);
 	if (o->data != DATA_SAFE && !(o->split && loses_writes_of_sides(w))) {

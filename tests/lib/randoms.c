@@ -308,6 +308,8 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_addf(sb, "    elect_after_cut: 50s\n    detect_slow: %s\n", r->state & 1 ? "40s" : "1ms");
 	if (plays(p, PLAY_REBOOT) && rng_percent(r, 30))
 		sb_add(sb, "    after_crash: rejoins\n");
+	if (plays(p, PLAY_RETURN) && r->state % 5 < 2)
+		sb_addf(sb, "    returns_without: %s\n", r->state % 5 ? "writes" : "vote");
 	if (plays(p, PLAY_RETURN) && r->state % 3 == 0)
 		sb_add(sb, "    after_split: discard\n");
 	if (plays(p, PLAY_CONFIRM) && rng_percent(r, 20))
@@ -331,7 +333,7 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 	if (plays(p, PLAY_PARTIAL) && rng_percent(r, 15))
 		sb_add(sb, "    partial: pause\n");
 	if (plays(p, PLAY_ELECTORATE) && rng_percent(r, 30)) {
-		sb_add(sb, rng_percent(r, 50) ? "    electorate: live\n" : "    electorate: settled\n");
+		sb_addf(sb, "    electorate: %s\n", !rng_percent(r, 50) ? "settled" : r->state % 3 ? "live" : "leaving");
 		if (rng_percent(r, 50))
 			sb_addf(sb, "    floor: %u\n", 1 + rng_below(r, 4));
 	}
@@ -405,7 +407,7 @@ static uint32_t add_fields(struct planned_service *s, const struct plan *p, stru
 	sb_addf(&sb, "    rebuild: %u\n    leader: %s\n", PICK(r, rebuilds), leader ? "one" : "none");
 	add_failover(&sb, p, r);
 	if (rng_percent(r, 40))
-		sb_add(&sb, "    stale: serve\n");
+		sb_addf(&sb, "    stale: %s\n", plays(p, PLAY_RETURN) && r->state & 1 ? "synced" : "serve");
 	if (splits || (plays(p, PLAY_UNFENCED) && rng_percent(r, 25)))
 		sb_addf(&sb, "    fencing: %s\n", rng_percent(r, 75) ? "none" : "operator");
 	if (plays(p, PLAY_FALLBACK) && rng_percent(r, 30))

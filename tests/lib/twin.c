@@ -25,11 +25,13 @@ static struct snapshot snapshot_like(const struct model *m, const struct snapsho
 {
 	struct snapshot s = {.m = m, .marks = xcalloc(nplaces(m), sizeof(*s.marks)),
 		.shards = xcalloc(m->nshards + 1, sizeof(*s.shards)),
-		.given_up = xcalloc((m->nservices + 1ul) * m->ndomains, sizeof(*s.given_up))};
+		.given_up = xcalloc((m->nservices + 1ul) * m->ndomains, sizeof(*s.given_up)),
+		.down_at_cut = xcalloc(m->ndomains, sizeof(*s.down_at_cut))};
 
 	if (other) {
 		s.ncuts = other->ncuts;
 		memcpy(s.cuts, other->cuts, sizeof(s.cuts));
+		memcpy(s.down_at_cut, other->down_at_cut, m->ndomains * sizeof(*s.down_at_cut));
 		memcpy(s.marks, other->marks, nplaces(m) * sizeof(*s.marks));
 		memcpy(s.shards, other->shards, m->nshards * sizeof(*s.shards));
 		memcpy(s.given_up, other->given_up, (size_t)m->nservices * m->ndomains * sizeof(*s.given_up));
@@ -42,6 +44,7 @@ static void snapshot_release(struct snapshot *s)
 	free(s->marks);
 	free(s->shards);
 	free(s->given_up);
+	free(s->down_at_cut);
 	vec_free(&s->lost);
 }
 
@@ -61,8 +64,8 @@ static void empty_disk(struct shard_condition *g, uint32_t replica)
 }
 
 /*
- * Empties all replicas in a replaced place. Arbiters have no data, and with rebuild: 0 no data is
- * needed. Replicas in a shared network keep their data, because killing it only partitions them.
+ * Empties all replicas in a replaced place. Arbiters have no data. With rebuild: 0, shard_step() fills
+ * them at once if it can. Replicas in a shared network keep their data, because killing it only partitions them.
  */
 static void empty_disks(const struct model *m, struct snapshot *w, place_id place)
 {
@@ -70,7 +73,7 @@ static void empty_disks(const struct model *m, struct snapshot *w, place_id plac
 		struct shard_facts s = shard_facts_of(m, shard);
 
 		for (uint32_t i = 0; i < s.n; i++)
-			if (s.sem->min_fragments && s.listed_roles[i] != ROLE_ARBITER && domain_lies_in(m, s.places[i], place))
+			if (s.listed_roles[i] != ROLE_ARBITER && domain_lies_in(m, s.places[i], place))
 				empty_disk(&w->shards[shard], i);
 	}
 }
@@ -207,6 +210,7 @@ struct work {
 	struct shard_condition *found; /* shards before the step, but with emptied replicas */
 	/* for each shard, replicas that were killed, drained, stopped, empty or starting before the step */
 	set *waits;
+	set *returns;            /* of these, all that weren't only empty or waiting for a dependency */
 	set *started;            /* replicas that have been allowed to start */
 	set *restarted;          /* replicas that were killed and healed in this step */
 	bool *done;              /* by service */
@@ -277,14 +281,25 @@ static set members_left(const struct shard_facts *s, const struct shard_conditio
 	return (g->left | (last & ~waits ? last & ~g->present : 0)) & ~g->empty;
 }
 
+static uint32_t count_partitions(const struct model *m, const struct snapshot *w)
+{
+	uint32_t n = w->ncuts;
+
+	for (place_id p = m->ndomains; p < nplaces(m); p++)
+		n += is_network(m, p) && w->marks[p] == KILLED;
+	return n;
+}
+
 static struct work work_begin(const struct model *m, const struct step *step, uint32_t number, struct snapshot *w)
 {
 	struct work k = {.m = m, .step = step, .number = number, .w = w,
 		.found = xcalloc(m->nshards + 1, sizeof(*k.found)), .waits = xcalloc(m->nshards + 1, sizeof(*k.waits)),
+		.returns = xcalloc(m->nshards + 1, sizeof(*k.returns)),
 		.started = xcalloc(m->nshards + 1, sizeof(*k.started)),
 		.restarted = xcalloc(m->nshards + 1, sizeof(*k.restarted)),
 		.done = xcalloc(m->nservices + 1, sizeof(*k.done))};
 	bool *killed = xcalloc(nplaces(m), sizeof(*killed));
+	bool partitions_changed = false;
 
 	for (uint32_t g = 0; g < m->nshards; g++) {
 		struct shard_facts s = shard_facts_of(m, g);
@@ -292,15 +307,21 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 
 		/* these replicas may have to wait before they start */
 		k.waits[g] = before->down | before->stopped | before->empty | before->starting | before->waiting | before->behind;
+		k.returns[g] = before->down | before->stopped | before->waiting | before->behind;
 		note_component(&s, before);
 	}
 	for (uint32_t i = 0; step && i < step->nactions; i++) {
+		uint32_t partitions = count_partitions(m, w);
+
 		w->healed |= brings_back(m, w, &step->actions[i]);
 		mark(m, w, &step->actions[i]);
 		change_cuts(w, &step->actions[i]);
 		if (step->actions[i].verb == VERB_KILL)
 			killed[step->actions[i].place] = true;
+		partitions_changed |= count_partitions(m, w) != partitions;
 	}
+	for (domain_id d = 0; partitions_changed && d < m->ndomains; d++)
+		w->down_at_cut[d] = is_down(m, w->marks, d, DRAINED);
 	for (uint32_t i = 0; step && i < step->nactions; i++)
 		start_stopped(m, w, &step->actions[i]);
 	for (uint32_t i = 0; step && i < step->nactions; i++)
@@ -318,7 +339,7 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 		if (!all_restart(&k, g))
 			continue;
 		k.found[g].left = members_left(&s, &k.found[g], k.waits[g]);
-		k.waits[g] = ~(set)0;
+		k.waits[g] = k.returns[g] = ~(set)0;
 	}
 	free(killed);
 	return k;
@@ -328,9 +349,18 @@ static void work_end(struct work *k)
 {
 	free(k->found);
 	free(k->waits);
+	free(k->returns);
 	free(k->started);
 	free(k->restarted);
 	free(k->done);
+}
+
+static bool has_repair(const struct step *step)
+{
+	for (uint32_t i = 0; step && i < step->nactions; i++)
+		if (step->actions[i].verb == VERB_REPAIR)
+			return true;
+	return false;
 }
 
 static bool step_has_action_for(const struct work *k, enum verb verb, uint32_t shard)
@@ -424,6 +454,8 @@ static void find_waiting(const struct work *k, const struct shard_facts *s, uint
 	g->joining &= ~g->empty;
 	g->blaming &= ~g->empty;
 	g->waiting = members_waiting(k, s, shard, g, how, accept);
+	if (s->sem->returns_without == WITHOUT_VOTE && !accept && !has_repair(k->step))
+		g->waiting |= (k->returns[shard] | k->restarted[shard]) & members_up(k->m, k->w, shard) & ~g->stopped;
 	sc = scene_of(s, k->w, g, how);
 	g->behind = twin_members_behind(s, g, &sc);
 	if (!accept)
@@ -434,13 +466,24 @@ static void find_waiting(const struct work *k, const struct shard_facts *s, uint
 	g->behind = 0;
 }
 
+/* Without data of their own, replaced members are only empty while they lack a dependency. */
+static void fill_stateless(const struct shard_facts *s, const struct snapshot *w, struct shard_condition *g,
+                           struct dependency_assumptions how)
+{
+	struct scene sc = scene_of(s, w, g, how);
+
+	for (uint32_t i = 0; i < s->n && !s->sem->min_fragments; i++)
+		if (!twin_keeps_members(s, &sc.from[i].left))
+			g->empty &= ~only(i);
+}
+
 /* Evaluates a shard from its state before the step, without the time that an operator needs. */
 static struct shard_condition play_shard(const struct work *k, uint32_t shard, struct dependency_assumptions how,
                                              bool accept, bool restore)
 {
 	struct shard_facts s = shard_facts_of(k->m, shard);
 	struct shard_step_input t = {&s, k->w, how, accept, restore, k->number, k->restarted[shard],
-	                             k->restarted[shard]};
+	                             k->restarted[shard], has_repair(k->step)};
 	struct shard_condition g = k->found[shard];
 	set left;
 
@@ -453,6 +496,9 @@ static struct shard_condition play_shard(const struct work *k, uint32_t shard, s
 	}
 	if (!g.lost_quorum)
 		g.ordered &= ~members_up(k->m, k->w, shard);
+	if (s.sem->stale_needs_leader)
+		g.unsynced |= k->waits[shard] | k->restarted[shard];
+	fill_stateless(&s, k->w, &g, how);
 	g.starting = members_starting(k, &s, shard);
 	left = members_left_early(k, &s, shard, &g, accept);
 	find_waiting(k, &s, shard, &g, how, accept);
@@ -475,7 +521,8 @@ static bool accept_helps(const struct work *k, uint32_t shard, struct dependency
 	note_component(&s, &found[shard]);
 	found[shard].stopped = 0;
 	next.found = found;
-	next.waits = next.started = waits;
+	next.waits = next.started = next.returns = waits;
+	next.step = NULL;
 	next.restarted = restarted;
 	next.number++;
 	then = play_shard(&next, shard, how, true, false);
@@ -498,7 +545,7 @@ static struct shard_condition evaluate_shard(const struct work *k, uint32_t shar
 	    && is.now.live & members_with(&is.now.config, IS_COPY) && accept_helps(k, shard, how, &is)) {
 		is.outcome.rto = duration_add(duration_add(sem->detect, sem->operator),
 		                              duration_add(sem->promote, sem->reroute));
-		is.outcome.rto_parts = 1u << RTO_DETECT;
+		is.outcome.rto_parts = 1u << RTO_DETECT | 1u << RTO_OPERATOR;
 	}
 	return is;
 }
@@ -753,10 +800,16 @@ static bool waits_for_reads(const struct work *k, const struct need *need)
 {
 	const struct service *sv = &k->m->services[need->service];
 
-	for (uint32_t g = sv->first_shard; need->mode == NEED_DOWN && g < sv->first_shard + sv->nshards; g++)
+	for (uint32_t g = sv->first_shard; (need->mode == NEED_DOWN || need->level) && g < sv->first_shard + sv->nshards; g++)
 		if (k->w->shards[g].outcome.writes != ANSWER_NO && !is_yes_or_partial(k->w->shards[g].outcome.reads))
 			return true;
 	return false;
+}
+
+/* An operator who can bring writes back without the dependencies doesn't wait for them. */
+static duration sooner_by_operator(const struct shard_condition *g, duration after_wait)
+{
+	return g->outcome.rto_parts >> RTO_OPERATOR & 1 && is_longer(after_wait, g->own_rto) ? g->own_rto : after_wait;
 }
 
 /*
@@ -771,15 +824,18 @@ static duration rto_of_shard(const struct work *k, const struct held *held, bool
 
 	if (k->w->shards[shard].outcome.writes != ANSWER_NO)
 		return duration_max(own_pause(k, shard), pause_by_needs(k, model_service_of(k->m, shard)));
-	if (h->by_cut || asked[shard])
+	if (asked[shard])
 		return DURATION_NONE;
+	if (h->by_cut)
+		return sooner_by_operator(&k->w->shards[shard], DURATION_NONE);
 	asked[shard] = true;
 	for (uint32_t i = 0; i < sv->nneeds; i++)
 		if (has(h->needs, i))
 			wait = duration_max(wait, waits_for_reads(k, &sv->needs[i]) ? DURATION_NONE :
 			                              rto_of_service(k, held, asked, sv->needs[i].service));
 	asked[shard] = false;
-	return h->by_needs || wait ? duration_add(wait, h->own) : k->w->shards[shard].own_rto;
+	return sooner_by_operator(&k->w->shards[shard],
+	                          h->by_needs || wait ? duration_add(wait, h->own) : k->w->shards[shard].own_rto);
 }
 
 /* Computes all values before it stores any, because they depend on each other. */
@@ -959,14 +1015,6 @@ static void continue_with(struct twin *t, struct snapshot *w, struct model *m, c
 	free(first);
 }
 
-static bool has_repair(const struct step *step)
-{
-	for (uint32_t i = 0; i < step->nactions; i++)
-		if (step->actions[i].verb == VERB_REPAIR)
-			return true;
-	return false;
-}
-
 /* A machine that was given up is in again when it is up. */
 static void forget_given_up(struct snapshot *w)
 {
@@ -1030,7 +1078,20 @@ const struct model *twin_model(const struct twin *t)
 
 struct outcome twin_outcome(const struct twin *t, uint32_t shard)
 {
-	return t->history.at[t->now].shards[shard].outcome;
+	const struct snapshot *w = &t->history.at[t->now];
+	const struct service *sv = &w->m->services[model_service_of(w->m, shard)];
+	struct outcome o = w->shards[shard].outcome;
+	bool stops_reads = twin_is_stopped_by_shard(w, sv, true);
+
+	if (!twin_is_stopped_by_shard(w, sv, false) || (o.writes == ANSWER_NO && !(stops_reads && is_yes_or_partial(o.reads))))
+		return o;
+	o.writes = ANSWER_NO;
+	o.reads = stops_reads ? ANSWER_NO : o.reads;
+	if (!o.split)
+		o.status = o.reads == ANSWER_NO ? STATUS_DOWN : o.reads == ANSWER_STALE ? STATUS_STALE : STATUS_READ_ONLY;
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
+		o.rto = duration_max(o.rto, w->shards[g].outcome.rto);
+	return o;
 }
 
 const struct lost_replica *twin_lost_replicas(const struct twin *t, uint32_t *ret_n)

@@ -396,6 +396,7 @@ static struct shard_condition carried_situation(const struct shard_facts *was, c
 		.forgetful = carried(r, g->forgetful), .older = carried(r, g->older), .ordered = carried(r, g->ordered),
 		.joining = (carried(r, g->joining) & voting(r)) | joining_members(was, g, r),
 		.behind = carried(r, g->behind), .blaming = carried(r, g->blaming), .blamed = carried(r, g->blamed),
+		.unsynced = carried(r, g->unsynced), .deposed = carried(r, g->deposed),
 	};
 
 	for (uint32_t i = 0; i < r->n; i++) {

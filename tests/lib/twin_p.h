@@ -108,6 +108,11 @@ struct shard_condition {
 	set joining;          /* learners that became voters, and wait until the others acknowledge that */
 	/* blame: stale; members that left while others lacked writes, and these others */
 	set blaming, blamed;
+	set unsynced;         /* stale: synced; have had no leader since they started */
+	set deposed;          /* led until a partition cut them off, and were replaced */
+	/* returns_without: writes; the replicas that have the writes of each remembered basis */
+	set holders[MAX_REMEMBERED];
+	uint32_t nholders;
 	bool lost_quorum;     /* accepts no writes, and wouldn't if all dependencies were available */
 	bool lost_title;      /* the leader was removed, so the others elect the next one */
 	/* restart: component; members of the component that left it, and others with data before it */
@@ -152,6 +157,7 @@ struct snapshot {
 	struct cut_made cuts[MAX_CUTS];
 	uint32_t ncuts;
 	struct shard_condition *shards;
+	bool *down_at_cut;                 /* [ndomains] down when the partitions last changed */
 	bool healed;                       /* a heal or a replacement in the last step had an effect */
 	bool *given_up;                    /* [nservices][ndomains] machines that a service gave up */
 	VEC(struct lost_replica) lost;     /* what a `repair` in the last step replaced, and what not */
@@ -260,7 +266,11 @@ struct shard_step_input {
 	uint32_t step;        /* counted from 1 */
 	set restarted;        /* killed and healed in this step, while other replicas stayed up */
 	set rebooted;         /* the same, also if no other stayed up */
+	bool completes;       /* the step has a repair, in which an operator completes returns */
 };
+
+/* Returns whether another shard of the service stops all writes, or with `reads`, all reads. */
+bool twin_is_stopped_by_shard(const struct snapshot *w, const struct service *sv, bool reads);
 
 void shard_step(const struct shard_step_input *t, struct shard_condition *g);
 /*

@@ -138,6 +138,17 @@ static enum answer answer_for(const struct asker *a, uint32_t shard, bool reads)
 	return best;
 }
 
+bool twin_is_stopped_by_shard(const struct snapshot *w, const struct service *sv, bool reads)
+{
+	for (uint32_t i = 0; sv->vital_shards && i < (reads ? sv->vital_shards : sv->nshards); i++) {
+		const struct outcome *o = &w->shards[sv->first_shard + i].outcome;
+
+		if (o->writes == ANSWER_NO && !is_yes_or_partial(o->reads))
+			return true;
+	}
+	return false;
+}
+
 /*
  * A dependency is available while any of its shards is, and partial while some aren't. With of:
  * all, all shards must be available.
@@ -147,6 +158,8 @@ static enum answer service_for(const struct asker *a, const struct need *need, b
 	const struct service *sv = &a->m->services[need->service];
 	uint32_t fully = 0, going = 0, stale = 0;
 
+	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, reads))
+		return ANSWER_NO;
 	for (uint32_t i = 0; i < sv->nshards; i++) {
 		enum answer one = answer_for(a, sv->first_shard + i, reads);
 
@@ -333,10 +346,13 @@ static void fill_sight(const struct shard_facts *s, const struct snapshot *w, ui
 	bool is_guided = s->sem->fencing == FENCING_NONE; /* or all sides may write */
 	for (uint32_t k = 0; k < s->service->nneeds && s->sem->has_leader; k++)
 		is_guided |= s->service->needs[k].mode == NEED_FREEZE || s->service->needs[k].mode == NEED_READ_ONLY;
-	for (domain_id d = 0; d < s->m->ndomains && !is_guided; d++)
-		sight->domains += can_reach_each_other(s->m, w, s->places[i], d);
-	if (sight->domains > s->m->ndomains / 2 + 1)
-		sight->domains = s->m->ndomains / 2 + 1;
+	uint32_t counted = 0;
+	for (domain_id d = 0; d < s->m->ndomains && !is_guided; d++) {
+		counted += !w->down_at_cut[d];
+		sight->domains += !w->down_at_cut[d] && can_reach_each_other(s->m, w, s->places[i], d);
+	}
+	if (sight->domains > counted / 2 + 1)
+		sight->domains = counted / 2 + 1;
 	for (uint32_t k = 0; k < s->service->nneeds; k++)
 		if (is_evaluated(how, k))
 			add_need(&a, &s->service->needs[k], &sight->left);

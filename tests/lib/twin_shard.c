@@ -414,7 +414,7 @@ static struct view view_of(const struct shard_facts *s, const struct scene *sc, 
 /* ---- accept: forced recovery ---- */
 
 /* Removes the votes of all voting replicas that are down. */
-static void remove_votes(struct config *c, set live)
+static void remove_votes(const struct shard_facts *s, struct config *c, set live)
 {
 	static const uint8_t struck[ROLES] = {
 		/*
@@ -424,7 +424,9 @@ static void remove_votes(struct config *c, set live)
 	};
 	set absent = members_with(c, VOTES) & ~live;
 
-	for (uint32_t i = 0; i < c->n; i++)
+	/* current members keep their role, and join again when they are back */
+	c->electorate &= ~absent;
+	for (uint32_t i = 0; i < c->n && !counts_current_members(s->sem); i++)
 		if (has(absent, i))
 			c->roles[i] = struck[c->roles[i]];
 	c->no_ties = false;
@@ -448,7 +450,7 @@ bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct
 	/* if all of them aren't enough, remove the remaining seats, unless that doesn't help either */
 	next = with_seats_taken(c, &takers, &seats, takers.len < seats.len ? takers.len : seats.len);
 	without_vacant = next;
-	remove_votes(&without_vacant, live);
+	remove_votes(s, &without_vacant, live);
 	if (twin_can_write_promoted(s, r, &without_vacant) != ANSWER_NO
 	    || can_read(s, r, &without_vacant, 0, true) < can_read(s, r, &next, 0, true))
 		next = without_vacant;
@@ -661,30 +663,49 @@ static duration rpo_of(const struct shard_facts *s, const struct basis *b, set c
 	}
 }
 
-/* `forsaken` are replicas whose writes are lost because the shard continues without them. */
-static struct verdict evaluate_data(const struct shard_facts *s, const struct basis *b, set present, set forsaken)
+/* What is left after a step. */
+struct remains {
+	set present, live;
+	set forsaken;    /* their writes are lost because the shard continues without them */
+	uint32_t leader; /* after the step */
+};
+
+/* Returns whether those that lost unflushed writes can't elect a leader without one that didn't. */
+static bool needs_survivor(const struct shard_facts *s, const struct basis *b, set live)
 {
-	set left = present & ~(forsaken & b->write_set);
+	set survivors = live & b->write_set & members_with(&b->config, IS_COPY) & ~b->old & ~b->gone;
+	struct config then = b->config;
+
+	then.electorate = b->electorate_then;
+	return twin_elects(s) && survivors
+	       && twin_satisfied(s, &twin_quorums_of(s, b->fallback)->write, &then,
+	                         live & ~survivors & members_with(&then, VOTES)) == ANSWER_NO;
+}
+
+static struct verdict evaluate_data(const struct shard_facts *s, const struct basis *b, struct remains r)
+{
+	set left = r.present & ~(r.forsaken & b->write_set);
+	set sources = s->sem->has_leader ? left & (~r.forsaken | only(r.leader)) : left;
 	struct basis then = *b;
 	enum data_verdict data;
 	duration rpo;
 
 	then.gone |= ~left;
 	data = data_of(s, &then, left, b->old);
-	rpo = rpo_of(s, b, left & members_with(&b->config, IS_COPY), data);
+	rpo = rpo_of(s, b, sources & members_with(&b->config, IS_COPY), data);
 	/* only writes that weren't flushed to disk are lost, and without a leader only those that no other copy has */
 	if (data == DATA_RECENT_LOST && data_of(s, &then, left, 0) == DATA_SAFE
-	    && (s->sem->has_leader || duration_max(rpo, s->sem->flush) == rpo))
+	    && ((s->sem->has_leader && !needs_survivor(s, &then, r.live)) || duration_max(rpo, s->sem->flush) == rpo))
 		return (struct verdict){data, s->sem->flush};
 	return (struct verdict){data, rpo};
 }
 
-static struct verdict evaluate_if_moved(const struct shard_facts *s, const struct basis *b, set present, set forsaken)
+static struct verdict evaluate_if_moved(const struct shard_facts *s, const struct basis *b, struct remains r)
 {
 	struct basis moved = *b;
 
 	moved.moved = true;
-	return evaluate_data(s, &moved, present, forsaken);
+	return evaluate_data(s, &moved, r);
 }
 
 struct verdict twin_worst_of(struct verdict a, struct verdict b)
@@ -718,36 +739,44 @@ static void remember_loss(struct shard_condition *g, const struct basis *b)
 	g->remembered[g->nremembered++] = verdict;
 }
 
+/* With returns_without: writes, returns the replicas that lack the writes of a basis. */
+static set gap_of(const struct shard_facts *s, const struct basis *b, set empty)
+{
+	if (s->sem->returns_without != WITHOUT_WRITES || !s->sem->min_fragments)
+		return 0;
+	return members_with(&b->config, ACKNOWLEDGES) & (~b->write_set | b->gone | empty);
+}
+
 /*
  * Evaluates data loss over all sides.
  *
  * A loss is remembered, and evaluated in each step again, because replicas may come back with the
  * data. It becomes final when the shard has a leader and accepts writes, or after an accept. `then`
- * has the sides before the step, with the reported one first. `forsaken` replicas count as lost in
- * this step.
+ * has the sides before the step, with the reported one first. A basis with a gap is remembered, too.
  */
 static struct verdict evaluate_all_data(const struct shard_facts *s, struct shard_condition *g,
-                                        const struct basis *then, set forsaken, bool becomes_final)
+                                        const struct basis *then, struct remains step, bool becomes_final)
 {
+	struct remains all = {step.present, step.live, 0, step.leader};
 	struct verdict worst = g->final;
 	uint32_t kept = 0;
 
 	for (uint32_t i = 0; i < g->nremembered; i++) {
-		struct verdict moved = evaluate_if_moved(s, &g->remembered[i], g->present, 0);
+		struct verdict moved = evaluate_if_moved(s, &g->remembered[i], all);
 
-		worst = twin_worst_of(worst, evaluate_data(s, &g->remembered[i], g->present, 0));
+		worst = twin_worst_of(worst, evaluate_data(s, &g->remembered[i], all));
 		g->if_moved = twin_worst_of(g->if_moved, moved);
-		if (moved.data != DATA_SAFE)
+		if (moved.data != DATA_SAFE || gap_of(s, &g->remembered[i], 0))
 			g->remembered[kept++] = g->remembered[i];
 	}
 	g->nremembered = kept;
 	/* each side of a split brain is evaluated with its own in-sync replicas */
 	for (uint32_t i = 0; i <= g->nrivals; i++) {
-		struct verdict moved = evaluate_if_moved(s, &then[i], g->present, i ? 0 : forsaken);
+		struct verdict moved = evaluate_if_moved(s, &then[i], i ? all : step);
 
-		worst = twin_worst_of(worst, evaluate_data(s, &then[i], g->present, i ? 0 : forsaken));
+		worst = twin_worst_of(worst, evaluate_data(s, &then[i], i ? all : step));
 		g->if_moved = twin_worst_of(g->if_moved, moved);
-		if (moved.data != DATA_SAFE)
+		if (moved.data != DATA_SAFE || gap_of(s, &then[i], g->empty))
 			remember_loss(g, &then[i]);
 	}
 	if (becomes_final) {
@@ -1184,16 +1213,19 @@ static set stopped(const struct judging *h)
 	return h->served & h->sc.unserved;
 }
 
-/*
- * With ack: insync or confirm: chosen, writes wait until the failure of an in-sync replica is
- * detected. Returns the replicas that cause this.
- */
-static set waited_for(const struct judging *h, const struct basis *settled)
+/* Returns the in-sync replicas whose failure has to be detected. */
+static set stopped_without_notice(const struct judging *h, const struct basis *settled)
 {
 	set back = h->s->sem->crashes_count ? h->t->rebooted : 0;
-	set noticed = back | h->killed | stopped(h) | (cut_off(h) & ~settled->write_set) | (h->was_stuck ? ~h->sc.live : 0);
 
-	return h->v.r.q->ack_rule == ACK_INSYNC || h->s->sem->confirm == CONFIRM_CHOSEN ? h->verdict.write_set & noticed : 0;
+	return h->verdict.write_set
+	       & (back | h->killed | stopped(h) | (cut_off(h) & ~settled->write_set) | (h->was_stuck ? ~h->sc.live : 0));
+}
+
+/* With ack: insync or confirm: chosen, writes wait until that is done. */
+static set waited_for(const struct judging *h, const struct basis *settled)
+{
+	return h->v.r.q->ack_rule == ACK_INSYNC || h->s->sem->confirm == CONFIRM_CHOSEN ? stopped_without_notice(h, settled) : 0;
 }
 
 /*
@@ -1307,12 +1339,13 @@ static duration rto_going_on(const struct judging *h, const struct basis *settle
 	if (sem->has_leader)
 		return rto_with_leader(h, settled);
 	/* without a leader, failed voters matter, members that writes wait for, and arbiters of a component */
+	duration reroute = (h->killed | stopped_without_notice(h, settled)) & voters(&h->verdict.config) ? sem->reroute : 0;
 	if (waited_for(h, settled))
-		return duration_add(time_to_detect(h, waited_for(h, settled)), sem->reroute);
+		return duration_add(time_to_detect(h, waited_for(h, settled)), reroute);
 	noticed = h->killed & voters(&h->verdict.config);
 	if (sem->restart == RESTART_COMPONENT)
 		noticed |= h->killed & twin_electorate(h->s, &h->verdict.config);
-	return noticed ? duration_add(sem->detect, sem->reroute) : 0;
+	return noticed ? duration_add(sem->detect, reroute) : 0;
 }
 
 /* Returns the RTO without the time that dependencies need. */
@@ -1355,6 +1388,50 @@ static bool end_fallback_of_leader(const struct shard_facts *s, struct basis *b,
 	return true;
 }
 
+/* ---- what members lack after they return ---- */
+
+static void list_holders(const struct shard_facts *s, struct shard_condition *g)
+{
+	g->nholders = 0;
+	for (uint32_t i = 0; i < g->nremembered && s->sem->returns_without == WITHOUT_WRITES; i++)
+		g->holders[g->nholders++] = voters(&g->remembered[i].config) & ~gap_of(s, &g->remembered[i], g->empty);
+}
+
+/* Reads need enough holders of all writes that aren't lost. Stale ones may need a member that had a leader. */
+static enum answer limited_by_returns(const struct shard_facts *s, const struct shard_condition *g, const struct config *c,
+                                      set live, struct answers a)
+{
+	for (uint32_t i = 0; i < g->nholders && a.reads != ANSWER_NO; i++)
+		if (size_of(g->holders[i]) >= s->sem->min_fragments && size_of(g->holders[i] & live) < s->sem->min_fragments)
+			a.reads = s->sem->serves_stale ? ANSWER_STALE : ANSWER_NO;
+	if (s->sem->stale_needs_leader && a.reads == ANSWER_STALE && a.writes == ANSWER_NO
+	    && !(live & members_with(c, IS_COPY) & ~g->unsynced))
+		return ANSWER_NO;
+	return a.reads;
+}
+
+/* Closes the gaps of replaced members, and of all after a repair. Returns those that are up and still have one. */
+static set close_gaps(const struct judging *h, struct shard_condition *g)
+{
+	set live = h->v.r.sight.live, settled = live | g->now.filled, open = 0;
+	set given = h->t->completes ? settled : g->now.filled | (live & h->sc.blank);
+
+	for (uint32_t i = 0; i < g->nremembered; i++) {
+		struct basis *b = &g->remembered[i];
+		set gap = gap_of(h->s, b, 0), closed = gap & given;
+
+		if (!gap || evaluate_if_moved(h->s, b, (struct remains){g->present, live, 0, 0}).data != DATA_SAFE)
+			continue;
+		if (size_of(voters(&b->config) & ~gap & live & ~h->sc.blank) < h->s->sem->min_fragments)
+			closed = 0;
+		b->old &= ~(closed & ~b->write_set);
+		b->write_set |= closed;
+		b->gone &= ~closed;
+		open |= gap & ~closed & settled;
+	}
+	return open;
+}
+
 /* ---- status ---- */
 
 static bool is_fully_available(const struct shard_step_input *t, const struct shard_condition *settled,
@@ -1384,6 +1461,8 @@ static bool is_fully_available(const struct shard_step_input *t, const struct sh
 	a = evaluate_answers(t->s, &g.now, &v.r);
 	if (a.writes == ANSWER_NO && elect_unclean_leader(t->s, sc, &g.now, &v, g.stuck, 0, &unclean))
 		a = unclean;
+	list_holders(t->s, &g);
+	a.reads = limited_by_returns(t->s, &g, &g.now.config, v.r.sight.live, a);
 	return a.writes != ANSWER_NO && is_yes_or_partial((uint8_t)a.reads);
 }
 
@@ -1424,7 +1503,7 @@ static enum status status_of(const struct judging *h, const struct shard_conditi
 		return a.reads == ANSWER_NO ? STATUS_DOWN : a.reads == ANSWER_STALE ? STATUS_STALE : STATUS_READ_ONLY;
 	if (!is_yes_or_partial((uint8_t)a.reads))
 		return STATUS_WRITE_ONLY;
-	if (h->v.r.sight.live == only(h->s->n) - 1)
+	if (h->v.r.sight.live == only(h->s->n) - 1 && !g->outcome.incomplete)
 		return is_less_than_at_the_start(g, a) ? STATUS_DEGRADED : STATUS_OK;
 	/* shards that a single failure could stop from the start are only degraded */
 	if (g->could_spare_one && some_failure_stops_it(h->t, g, settled, settled->from[h->v.viewer].live & ~h->sc.paused))
@@ -1466,14 +1545,16 @@ void twin_store_availability(const struct search *f, struct shard_condition *g, 
 
 	for (uint32_t i = 0; i < f->s->n; i++) {
 		struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
-		enum answer reads = can_read(f->s, &r, c, f->b->write_set, promoted);
+		struct answers a = {
+			.writes = promoted ? twin_can_write_promoted(f->s, &r, c) : twin_can_write(f->s, &r, c, f->b->write_set),
+			.reads = can_read(f->s, &r, c, f->b->write_set, promoted)};
+		enum answer reads = limited_by_returns(f->s, g, c, r.sight.live, a);
 
 		if (has(may, i))
-			keep_best(&g->writes_by[i],
-			          promoted ? twin_can_write_promoted(f->s, &r, c) : twin_can_write(f->s, &r, c, f->b->write_set));
+			keep_best(&g->writes_by[i], a.writes);
 		if (has(may, i))
 			keep_best(&g->reads_by[i], reads);
-		else if (has(copies, i) && f->s->sem->serves_stale && reads != ANSWER_NO)
+		else if (has(copies & ~g->unsynced, i) && f->s->sem->serves_stale && reads != ANSWER_NO)
 			keep_best(&g->reads_by[i], ANSWER_STALE);
 	}
 }
@@ -1514,10 +1595,12 @@ static void lose_unflushed_writes(const struct shard_facts *s, struct shard_cond
  */
 static void leave_electorate(const struct shard_facts *s, struct basis *b, set leaving)
 {
+	uint32_t floor = s->sem->electorate == ELECTORATE_LEAVING ? 1 : s->sem->floor;
+
 	if (!b->wrote || s->sem->electorate == ELECTORATE_SETTLED)
 		return;
 	leaving &= b->live & members_with(&b->config, VOTES) & b->config.electorate;
-	for (uint32_t i = 0; i < s->n && size_of(b->config.electorate) > s->sem->floor; i++)
+	for (uint32_t i = 0; i < s->n && size_of(b->config.electorate) > floor; i++)
 		if (has(leaving, i))
 			b->config.electorate &= ~only(i);
 }
@@ -1635,7 +1718,7 @@ static bool accept_paused(struct judging *h, struct shard_condition *g, const st
 		return false;
 	/* members that paused would pause again if they missed others */
 	if (h->s->sem->pauses)
-		remove_votes(&b->config, v.r.sight.live);
+		remove_votes(h->s, &b->config, v.r.sight.live);
 	if (!twin_has_enough_voters(h->s, &b->config, v.r.sight.live))
 		return false;
 	keep_live_members(h->s, b, v.r.sight.live);
@@ -1706,7 +1789,8 @@ static bool elects_early(const struct judging *h, const struct basis *b)
 
 	return h->answers.writes == ANSWER_NO && (twin_elects(h->s) || decided) && h->s->sem->failover != FAILOVER_OPERATOR
 	       && !has(live, b->leader) && !is_frozen(h->s, &h->v.r.sight) && (decided || has_votes(h->s, &h->v.r, &b->config))
-	       && live & b->write_set & in_role(&b->config, ROLE_VOTER);
+	       && live & b->write_set & in_role(&b->config, ROLE_VOTER)
+	       && size_of(live & b->write_set & voters(&b->config)) >= h->s->sem->min_fragments;
 }
 
 /* With after_crash: rejoins, the first member that stayed up leads instead of one that failed and is back. */
@@ -1756,7 +1840,10 @@ static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 		b->leader = h->v.viewer;
 		b->chosen = h->t->step;
 	}
-	transfer_leadership(b, b->write_set, h->v.r.sight.live, h->t->step);
+	/* if no voter is in sync, a promoted standby that has followed comes first */
+	set able = h->v.r.sight.live & in_role(&b->config, ROLE_VOTER);
+	bool by_followers = h->answers.promoted && !(able & b->write_set) && able & b->followers;
+	transfer_leadership(b, by_followers ? only(first_of(able & b->followers)) : b->write_set, h->v.r.sight.live, h->t->step);
 	prefer_members_that_stayed(h, b);
 }
 
@@ -1790,14 +1877,19 @@ static set find_lost_members(struct judging *h)
 	return twin_elects(h->s) ? gone | ~h->v.r.sight.live : ~(set)0;
 }
 
+static struct remains remains_of(const struct judging *h, const struct shard_condition *g)
+{
+	return (struct remains){g->present, h->v.r.sight.live, 0, h->verdict.leader};
+}
+
 /* All data was overwritten, so only a backup is left. This is final. */
 static struct verdict evaluate_overwritten(const struct judging *h, struct shard_condition *g)
 {
 	bool backup = h->sc.present & in_role(&h->before.config, ROLE_BACKUP);
 
 	for (uint32_t i = 0; i < g->nremembered; i++) {
-		g->final = twin_worst_of(g->final, evaluate_data(h->s, &g->remembered[i], g->present, 0));
-		g->if_moved = twin_worst_of(g->if_moved, evaluate_if_moved(h->s, &g->remembered[i], g->present, 0));
+		g->final = twin_worst_of(g->final, evaluate_data(h->s, &g->remembered[i], remains_of(h, g)));
+		g->if_moved = twin_worst_of(g->if_moved, evaluate_if_moved(h->s, &g->remembered[i], remains_of(h, g)));
 	}
 	g->nremembered = 0;
 	g->final = twin_worst_of(g->final, backup ? (struct verdict){DATA_BACKUP, h->s->sem->backup_interval}
@@ -1823,8 +1915,10 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, const st
 		g->final_if_moved = g->if_moved;
 		return;
 	}
-	h->data = evaluate_all_data(h->s, g, then, forsakes ? find_lost_members(h) | (h->outrun ? only(h->before.leader) : 0) : 0,
-	                            by_hand || (leads && writes));
+	struct remains step = remains_of(h, g);
+	if (forsakes)
+		step.forsaken = find_lost_members(h) | (h->outrun ? only(h->before.leader) : 0);
+	h->data = evaluate_all_data(h->s, g, then, step, by_hand || (leads && writes));
 }
 
 /*
@@ -1866,6 +1960,9 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 	if (h->leads_empty)
 		g->now.filled |= only(h->before.leader);
 	judged.settled = g->now;
+	if (h->answers.writes != ANSWER_NO)
+		g->unsynced &= ~(h->v.r.sight.live | g->now.filled);
+	g->outcome.incomplete = (uint16_t)size_of(h->s->sem->returns_without == WITHOUT_VOTE ? g->waiting | g->behind : close_gaps(h, g));
 	g->outcome.rto = rto_of(h, &g->now);
 	g->outcome.rto_parts = has_detected(h, &g->now) ? 1u << RTO_DETECT : 0; /* the twin needs no others */
 	memset(g->writes_by, ANSWER_NO, sizeof(g->writes_by));
@@ -1983,6 +2080,15 @@ static void wait_to_rejoin(struct judging *h, struct shard_condition *g)
 	select_view(h, g);
 }
 
+/* Nobody promotes the side of a leader that the others have replaced while it was cut off. */
+static void note_deposed(const struct judging *h, struct shard_condition *g)
+{
+	set reached = h->sc.from[g->now.leader].reach;
+
+	if (h->s->sem->has_leader)
+		g->deposed = (g->deposed | (only(h->before.leader) & h->sc.live)) & ~reached;
+}
+
 static void note_missed_handover(const struct shard_step_input *t, struct shard_condition *g)
 {
 	const struct shard_facts *s = t->s;
@@ -2057,6 +2163,12 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	g->stuck = h.v.r.stuck && !h.restored; /* a restore overrides the freeze */
 	evaluate_and_elect(&h, g);
 	h.verdict = g->now;
+	if (!h.restored && !h.accepted)
+		list_holders(s, g);
+	else
+		g->nholders = 0;
+	h.answers.reads = limited_by_returns(s, g, &g->now.config, h.v.r.sight.live, h.answers);
+	note_deposed(&h, g);
 	evaluate_loss(&h, g, then);
 	g->outcome = (struct outcome){
 		.writes = (uint8_t)h.answers.writes, .reads = (uint8_t)h.answers.reads, .promoted = h.answers.promoted,

@@ -93,7 +93,7 @@ static bool side_writes(const struct search *f, uint32_t i, struct party *ret)
  * An operator promotes a replica on the first side that can't reach any of these and accepts writes
  * then. Returns false if there is none.
  */
-static bool add_side_by_hand(const struct search *f, const struct basis *before, struct parties *ps)
+static bool add_side_by_hand(const struct search *f, const struct basis *before, set deposed, struct parties *ps)
 {
 	const struct quorums *q = twin_quorums_of(f->s, before->fallback);
 	set copies = f->sc->live & members_with(&before->config, IS_COPY) & ~live_members_seen_by_all(f, ps);
@@ -105,7 +105,7 @@ static bool add_side_by_hand(const struct search *f, const struct basis *before,
 
 		/* those without a vote that a side reaches stay with it */
 		by_hand.sight.live &= ~(live_members_seen_by_all(f, ps) & ~members_with(&before->config, VOTES));
-		if (!has(copies, i) || !twin_fill_seats(f->s, &p.verdict.config, &by_hand)
+		if (!has(copies, i) || deposed & r.sight.reach || !twin_fill_seats(f->s, &p.verdict.config, &by_hand)
 		    || twin_can_write_promoted(f->s, &by_hand, &p.verdict.config) == ANSWER_NO || !disjoint_from_all(f, ps, &p))
 			continue;
 		p.settled.config = p.verdict.config;
@@ -206,7 +206,7 @@ void find_split(const struct search *f, struct shard_condition *g, const struct 
 		if (f->s->sem->fencing == FENCING_NONE && (!k || writes[k - 1]))
 			add_splinters(&side, &ps, write_sets(before, then, nthen, k ? k - 1 : NOBODY));
 	}
-	g->outcome.accepted |= accept && add_side_by_hand(f, before, &ps);
+	g->outcome.accepted |= accept && add_side_by_hand(f, before, g->deposed, &ps);
 	assert(g->nrivals + ps.n - follows <= TWIN_MAX_REPLICAS);
 	for (uint32_t k = follows; k < ps.n; k++)
 		g->rivals[g->nrivals++] = ps.at[k].settled;

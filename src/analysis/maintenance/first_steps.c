@@ -85,15 +85,6 @@ static bool can_hand_over(const struct maintenance *x, uint32_t shard)
 	return false;
 }
 
-static void step_on_all(const struct maintenance *x, struct state *s, enum verb verb)
-{
-	CLEANUP(free_pointer) place_id *places = xcalloc(x->q->step->nactions + 1ul, sizeof(*places));
-
-	for (uint32_t i = 0; i < x->q->step->nactions; i++)
-		places[i] = x->q->step->actions[i].place;
-	state_step_on(s, verb, places, x->q->step->nactions);
-}
-
 /* Forcing such a shard to recover would remove its other members, which a handover doesn't. */
 static bool lacks_quorum(const struct state *s, uint32_t shard)
 {
@@ -142,9 +133,10 @@ void find_handovers(struct maintenance *x, struct maintenance_answer *ret)
 		return;
 	struct state *led_elsewhere = state_clone(x->settled);
 	CLEANUP(free_pointer) bool *still = xcalloc(x->m->nshards + 1ul, sizeof(*still));
-	step_on_all(x, led_elsewhere, VERB_DRAIN);
+	CLEANUP(vec_release) place_list places = step_places(x->q->step);
+	state_step_on(led_elsewhere, VERB_DRAIN, places.at, (uint32_t)places.len);
 	promote_others(x, led_elsewhere, &ret->harmed);
-	step_on_all(x, led_elsewhere, VERB_HEAL);
+	state_bring_back(led_elsewhere, places.at, (uint32_t)places.len);
 	list_harmed_from(x, led_elsewhere, NO_SHARD, false, &left);
 	VEC_EACH(h, &left)
 		still[h->shard] = true;
@@ -160,12 +152,29 @@ void find_handovers(struct maintenance *x, struct maintenance_answer *ret)
 
 /* ---- what to repair or move first ---- */
 
+bool find_incomplete_services(const struct maintenance *x, struct maintenance_answer *ret)
+{
+	struct action complete = action_completing_returns();
+
+	for (uint32_t shard = 0; shard < x->m->nshards; shard++) {
+		if (!shard_semantics(x->m, shard)->returns_without ||
+		    !state_outcome(x->settled, shard)->incomplete)
+			continue;
+		const uint32_t service = model_service_of(x->m, shard);
+		if (!ret->incomplete.len || ret->incomplete.at[ret->incomplete.len - 1] != service)
+			vec_push(&ret->incomplete, service);
+	}
+	if (ret->incomplete.len && !is_allowed_after(x, &(struct step){&complete, 1}, 1, NO_SHARD))
+		vec_clear(&ret->incomplete);
+	return ret->incomplete.len;
+}
+
 void find_first_repair(const struct maintenance *x, struct maintenance_answer *ret)
 {
 	uint32_t tried = 0;
 
 	for (place_id p = 1; p < x->m->ndomains + x->m->nshared && tried < MAX_REPAIRS; p++) {
-		struct action heal = action_on(VERB_HEAL, p, NO_PLACE);
+		struct action back[] = {action_on(VERB_HEAL, p, NO_PLACE), action_completing_returns()};
 		bool in_step = false;
 
 		ARRAY_EACH(a, x->q->step->actions, x->q->step->nactions)
@@ -173,9 +182,9 @@ void find_first_repair(const struct maintenance *x, struct maintenance_answer *r
 		if (state_mark(x->settled, p) == MARK_NONE || in_step || work_ended(x->q->work_limit))
 			continue;
 		tried++;
-		if (!is_allowed_after(x, &(struct step){&heal, 1}, 1, NO_SHARD))
+		if (!is_allowed_after(x, &(struct step){back, COUNT_OF(back)}, 1, NO_SHARD))
 			continue;
-		vec_push(&ret->returns, heal);
+		vec_push(&ret->returns, back[0]);
 		return;
 	}
 }

@@ -135,6 +135,8 @@ static void describe_risk(const struct maintenance *x, struct maintenance_answer
 static void find_what_to_do_first(struct maintenance *x, struct maintenance_answer *ret)
 {
 	x->solved = xcalloc(ret->harmed.len + 1, sizeof(*x->solved));
+	if (find_incomplete_services(x, ret))
+		return;
 	find_handovers(x, ret);
 	if (x->nsolved < ret->harmed.len)
 		find_first_repair(x, ret);
@@ -178,5 +180,6 @@ void maintenance_release(struct maintenance_answer *a)
 	state_free(a->after);
 	data_risk_release(&a->risk);
 	free_all(a->machines, a->harmed.at, a->handovers.at, a->returns.at, a->moves.at, a->instead.at,
-	         a->part.at, a->limits, a->doubts.at, a->no_spare.at, a->next_victims.at);
+	         a->part.at, a->limits, a->doubts.at, a->no_spare.at, a->next_victims.at,
+	         a->incomplete.at);
 }

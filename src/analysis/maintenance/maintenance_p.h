@@ -70,6 +70,8 @@ bool harms_nothing(struct maintenance *x, struct state *s, const struct step *st
  * shards that only pause with a dependency.
  */
 void find_handovers(struct maintenance *x, struct maintenance_answer *ret);
+/* Returns whether the step is allowed once members that are back have all that they lack. */
+bool find_incomplete_services(const struct maintenance *x, struct maintenance_answer *ret);
 void find_first_repair(const struct maintenance *x, struct maintenance_answer *ret);
 /*
  * Prefers moves that the requirements of the shard need anyway. Otherwise it uses those that would

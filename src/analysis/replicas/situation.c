@@ -25,6 +25,7 @@ struct situation situation_of(const struct state *s, const struct shard_why *why
 		.is_final = o->data == DATA_LOST ? o->lost_for_good
 		                                 : o->data != DATA_SAFE && why->final_data == o->data,
 		.is_stateless = !why->min_fragments && o->data == DATA_SAFE,
+		.side_is_guessed = why->side_is_guessed,
 		.speakers = {why->viewpoint, NO_PEER},
 	};
 
@@ -96,7 +97,7 @@ uint64_t situation_hash(const struct situation *now)
 		o->status, o->writes, o->reads, o->data, o->sides, o->fallback, (uint64_t)o->rpo,
 		o->writes == ANSWER_NO ? o->rto_parts >> RTO_OPERATOR & 1 : 0,
 		q->unit, q->margin, q->up, q->needed, q->of, q->standbys, q->level, q->for_reads,
-		now->waits_for, now->is_final,
+		now->waits_for, now->is_final, now->side_is_guessed, o->incomplete, o->stopped_by_shard,
 	};
 
 	return hash_bytes(parts, sizeof(parts));

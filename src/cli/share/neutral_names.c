@@ -92,6 +92,7 @@ static void rename_semantics(struct renaming *r, struct semantics *s)
 	leave_out_own(r, &s->handover_command);
 	leave_out_own(r, &s->start_command);
 	leave_out_own(r, &s->move_command);
+	leave_out_own(r, &s->return_command);
 }
 
 /* Returns whether a text of the file sets the setting of a doubt, so that nothing is left of it. */
@@ -103,7 +104,8 @@ static bool has_own_setting(struct renaming *r, const struct doubt *p)
 	if (!a || !sem || a->pos.line || !builtin_system(sem->system))
 		return a;
 	const char *const texts[] = {*a->expect, a->run, a->effect, sem->handover_command,
-	                             sem->start_command, sem->move_command, p->otherwise->repair.full};
+	                             sem->start_command, sem->move_command, sem->return_command,
+	                             p->otherwise->repair.full};
 	for (size_t i = 0; i < COUNT_OF(texts); i++)
 		if (texts[i] && !is_builtin_text(r, texts[i]))
 			return true;
@@ -280,7 +282,7 @@ struct own_texts find_own_texts(const struct model *m)
 
 	ARRAY_EACH(sv, m->services, m->nservices) {
 		const char *const commands[] = {sv->sem.handover_command, sv->sem.start_command,
-		                                sv->sem.move_command};
+		                                sv->sem.move_command, sv->sem.return_command};
 
 		own.names |= !builtin_system(sv->sem.system);
 		for (size_t k = 0; k < COUNT_OF(commands); k++)

@@ -520,5 +520,7 @@ void add_placement_outcome(struct outcome *all, const struct outcome *one)
 	}
 	all->empty = one->empty > all->empty ? one->empty : all->empty;
 	all->starting = one->starting > all->starting ? one->starting : all->starting;
+	all->incomplete = one->incomplete > all->incomplete ? one->incomplete : all->incomplete;
+	all->completed |= one->completed;
 	all->paused = one->paused > all->paused ? one->paused : all->paused;
 }

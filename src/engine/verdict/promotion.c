@@ -158,8 +158,11 @@ void remove_vacant_voters(const struct shard_class *k, uint8_t *members, const u
 	for (uint16_t i = 0; i < k->n; i++) {
 		if (is_live(faults, i) || !member_info(members[i])->votes)
 			continue;
-		set_role(&members[i], becomes[member_role(members[i])]);
 		members[i] &= (uint8_t)~(MEMBER_NONVOTING | MEMBER_LEAVING);
+		if (counts_current_members(k->sem))
+			members[i] |= MEMBER_NONVOTING; /* it joins again when it is back */
+		else
+			set_role(&members[i], becomes[member_role(members[i])]);
 	}
 	assign_tie_vote(k, members, true);
 }

@@ -222,6 +222,28 @@ static void find_other_sides(struct eval *ev, struct config of)
 	}
 }
 
+void note_deposed_leader(struct eval *ev)
+{
+	const uint16_t old = ev->config.leader;
+
+	if (ev->class->sem->fencing == FENCING_QUORUM || !ev->class->sem->has_leader)
+		return;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		if (reaches(ev, ev->leader, i))
+			ev->notes[i] &= (uint8_t)~NOTE_DEPOSED;
+	if (is_live(ev->faults_real, old) && !reaches(ev, ev->leader, old))
+		ev->notes[old] |= NOTE_DEPOSED;
+}
+
+/* Returns whether the shard has failed over from the side of a replica. Nobody goes back there. */
+static bool is_with_deposed_leader(const struct eval *ev, uint16_t i)
+{
+	for (uint16_t k = 0; k < ev->class->n; k++)
+		if ((ev->notes[k] & NOTE_DEPOSED) && reaches(ev, i, k))
+			return true;
+	return false;
+}
+
 /*
  * An operator promotes a replica that no side reaches which accepts writes, although the old leader
  * is only cut off. Returns whether another side accepts writes then.
@@ -234,7 +256,8 @@ static bool promote_elsewhere(struct eval *ev)
 	for (uint16_t i = 0; i < ev->class->n && ev->nother_sides < MAX_OTHER_SIDES; i++) {
 		struct split_side *new = &ev->other_sides[ev->nother_sides];
 
-		if (!is_live_copy(ev, ev->config.members, i) || reached_by_a_side(ev, i))
+		if (!is_live_copy(ev, ev->config.members, i) || reached_by_a_side(ev, i) ||
+		    is_with_deposed_leader(ev, i))
 			continue;
 		memcpy(members, ev->config.members, ev->class->n);
 		view_from(ev, i);

@@ -77,7 +77,7 @@ enum status step_status(const struct eval *ev, struct eval *trial)
 		                                   : STATUS_READ_ONLY;
 	if (!is_yes_or_partial(ev->reads))
 		return STATUS_WRITE_ONLY;
-	if (ev->outcome.live == ev->class->n)
+	if (ev->outcome.live == ev->class->n && !ev->outcome.incomplete)
 		return is_partly_available(ev) ? STATUS_DEGRADED : STATUS_OK;
 	return ev->before->baseline.can_spare_one && !can_spare_one(ev, trial) ? STATUS_AT_RISK
 	                                                                       : STATUS_DEGRADED;

@@ -77,6 +77,10 @@ static inline bool partition_connects(const struct partition *p, uint16_t i, uin
 /* with `restart: clean`: stopped in order, and can't start because a dependency is missing */
 #define NOTE_CLEAN 16u
 #define NOTE_MISSED 32u /* was down or unreachable when the leader was drained */
+#define NOTE_UNSYNCED 64u /* with `stale: synced`: has had no leader since it started */
+#define NOTE_DEPOSED 128u /* led until a partition cut it off, and the others replaced it */
+/* Notes that don't keep a replica from starting, so that an operator doesn't clear them. */
+#define LASTING_NOTES (NOTE_UNSYNCED | NOTE_DEPOSED)
 
 /* The outcome in the healthy state, which the status is compared with. */
 struct baseline {
@@ -110,7 +114,7 @@ struct shard_state {
 	const uint8_t *notes;              /* [n] NOTE_* bits, or NULL */
 	/*
 	 * losses that can still be undone: configurations whose recent writes are missing until some of
-	 * their members are back
+	 * their members are back. With `returns_without: writes`, also those with a gap: see returns.c
 	 */
 	const struct config *pending;
 	uint32_t npending;
@@ -129,6 +133,7 @@ struct shard_state {
 #define REPLICA_RESTARTED 2u /* killed and healed */
 #define REPLICA_STOPPED 4u   /* its copy of the shard is stopped */
 #define REPLICA_HEALED 8u    /* so a stopped copy starts again */
+#define REPLICA_COMPLETED 16u /* an operator gives it what it lacks: see `returns_without` */
 
 /* The input of a step for one shard. */
 struct step_input {
@@ -208,6 +213,7 @@ struct eval {
 	/* `started`: a forced recovery started replicas that waited for others */
 	bool restored, started, unclean; /* `recovery_forced` is set for an unclean election, too */
 	bool overwritten; /* a leader without data replaced the data of the others */
+	bool completed;     /* an operator gave members that are back what they lacked */
 	bool started_empty; /* an operator started it without data */
 	/* an operator promotes a replica that the reported side, which accepts writes, can't reach */
 	bool promotes_elsewhere;
@@ -242,8 +248,8 @@ struct eval {
 	enum data_verdict final_data, final_data_if_moved;
 	duration final_rpo, final_rpo_if_moved;
 	struct config pending[MAX_PENDING];     /* after the step */
-	/* memory for the losses from before the step */
-	uint8_t pending_members[MAX_PENDING][MAX_REPLICAS];
+	uint8_t pending_members[MAX_PENDING][MAX_REPLICAS]; /* memory for their members */
+	bool pending_is_safe[MAX_PENDING];      /* it is only kept for its gap */
 	uint32_t npending;
 	struct outcome outcome;
 };
@@ -340,6 +346,25 @@ void mark_unflushed_members(const struct eval *ev, uint16_t leader, uint8_t *mem
 void mark_replaced_members(const struct eval *ev, uint8_t *members);
 /* Removes drained members from the electorate. `members` belong to the side. */
 void mark_leaving_members(const struct eval *ev, const struct config *side, uint8_t *members);
+
+/* ---- returns.c: what members lack after they return ---- */
+
+static inline bool is_completed_by_operator(const struct eval *ev, uint16_t i)
+{
+	return ev->events && (ev->events[i] & REPLICA_COMPLETED);
+}
+/* Returns whether some member lacks the writes of a configuration until an operator acts. */
+bool has_gap(const struct shard_class *k, const uint8_t *members);
+/* Returns whether some writes are only on replicas that are down, from the current view. */
+bool misses_writes(const struct eval *ev);
+/* With `stale: synced`, returns whether no copy that is up has had a leader since its start. */
+bool has_no_synced_copy(const struct eval *ev);
+/* Returns what is left of `reads` for these two reasons. */
+enum answer reads_after_returns(const struct eval *ev, enum answer writes, enum answer reads);
+/* Closes gaps, and notes who has a leader now. Call it after the shard has settled. */
+void settle_returns(struct eval *ev);
+/* Returns whether the replica is up after the step, and waits for an operator. */
+bool is_incomplete(const struct eval *ev, uint16_t i);
 
 /* ---- paused_members.c: members that stop because they see too few others ---- */
 
@@ -441,6 +466,8 @@ void sides_end_split(struct eval *ev);
 
 /* ---- split_brain.c ---- */
 
+/* Notes a leader that is replaced while it is cut off. Call it once the next one is chosen. */
+void note_deposed_leader(struct eval *ev);
 /* Finds the sides that accept writes. Call it after writes and data are evaluated. */
 void sides_find_split(struct eval *ev);
 /* Numbers the leaders of the sides in the order of their election. */

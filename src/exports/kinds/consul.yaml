@@ -8,7 +8,7 @@ tools: "consul nomad vault"
 about: the servers, from the Raft peers or the members; also Nomad and Vault
 system: consul
 vault: vault
-nomad: raft
+nomad: nomad
 states: "consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json"
 up: "alive|true"
 down: "failed|leaving|false"

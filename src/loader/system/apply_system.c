@@ -191,6 +191,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	s->without_system &= !written->pos.line;
 	s->sem.system = arena_strdup(&l->builder.model->arena, u.system->name);
 	resolve_semantics(&u);
+	s->vital_shards = count_vital_shards(&l->builder, s);
 	check_counted_levels(l, &u.params, s);
 	find_quorum_settings(&u, draft->system.text);
 	add_replica_system_need(&u);

@@ -257,6 +257,43 @@ static void add_limit(struct copies *c, struct copy_limit limit)
 	c->nlimits++;
 }
 
+bool is_replication_code(const char *text)
+{
+	return text && strlen(text) == 3 && is_whole_number(text);
+}
+
+static void limit_at_level_named(const struct listed_machines *x, struct copies *c,
+                                 const char *name, uint32_t most)
+{
+	uint8_t level = (uint8_t)level_meant(x->builder->model, name, strlen(name));
+	uint32_t domains;
+
+	if (level && level != LEVEL_SHARED && count_domains(x, level, &domains))
+		add_limit(c, (struct copy_limit){level, most});
+}
+
+/* The digits are the further copies in other datacenters, in other racks, and in the same rack. */
+static void spread_by_code(const struct listed_machines *x, struct copies *c, const char *code)
+{
+	const uint32_t other_racks = (uint32_t)(code[1] - '0'), in_rack = 1 + (uint32_t)(code[2] - '0');
+
+	limit_at_level_named(x, c, "rack", in_rack);
+	limit_at_level_named(x, c, "dc", in_rack + other_racks);
+	c->fill_limits = true;
+}
+
+/* Places the copies as the system does if `spread` says nothing. */
+static void spread_as_system_does(const struct system_use *u, struct listed_machines *x,
+                                  struct copies *c)
+{
+	struct scalar apart = evaluate_setting(u, u->layer.fields[SYSTEM_COPIES_APART]);
+
+	if (is_replication_code(apart.text))
+		spread_by_code(x, c, apart.text);
+	else
+		spread_over_widest(x, c, apart);
+}
+
 /* Returns whether `spread` names a level of the topology. */
 static bool spread_as_required(struct listed_machines *x, const struct service *s, struct copies *c)
 {
@@ -392,7 +429,7 @@ static struct copies usual_copies(const struct system_use *u, uint32_t usual,
 		c = evenly_divided(u, usual, x);
 	count_copies_in_all(x, &c);
 	if (!spread_as_required(x, u->s, &c) && !in_sets)
-		spread_over_widest(x, &c, evaluate_setting(u, u->layer.fields[SYSTEM_COPIES_APART]));
+		spread_as_system_does(u, x, &c);
 	return c;
 }
 
@@ -440,7 +477,7 @@ static void set_written_copies(const struct system_use *u, const struct factor *
 		error_at(u->l, BAD_NUMBER, f->pos, "'%s: %s' is more than %u copies of a shard", f->name,
 		         f->value, MAX_COPIES);
 	else if (!spread_as_required(x, u->s, &copies))
-		spread_over_widest(x, &copies, evaluate_setting(u, u->layer.fields[SYSTEM_COPIES_APART]));
+		spread_as_system_does(u, x, &copies);
 	if (forms_sets(u))
 		copies.ensured = level_ensured_by_sets(x, copies.all);
 	u->s->sem.copies = copies;
@@ -476,6 +513,15 @@ static void set_implied_copies(const struct system_use *u, struct listed_machine
 		u->s->sem.copies = copies;
 }
 
+/* Replaces the formula of a parameter by its value for the first shard, if the system has it. */
+static void fix_for_first_shard(const struct system_use *u, const char *name)
+{
+	struct parameter *p = find_parameter(&u->params, name);
+
+	if (p)
+		p->value.text = parameter_text(u, p);
+}
+
 void set_copies(const struct system_use *u, bool is_list)
 {
 	struct service *s = u->s;
@@ -487,6 +533,7 @@ void set_copies(const struct system_use *u, bool is_list)
 	if (!s->nshards)
 		return;
 	if (!is_list) {
+		fix_for_first_shard(u, "parity"); /* all pools of MinIO have that of the first */
 		if (is_set)
 			check_lists(u, &f);
 		return;
@@ -498,9 +545,7 @@ void set_copies(const struct system_use *u, bool is_list)
 		f.parameter->used = f.n == x.n; /* otherwise, it is reported as unused */
 		return;
 	}
-	struct parameter *drives = find_parameter(&u->params, "drives_in_set");
-	if (drives) /* its formula is about all servers, and not about those of a set */
-		drives->value.text = parameter_text(u, drives);
+	fix_for_first_shard(u, "drives_in_set"); /* it is about all servers, and not those of a set */
 	if (is_set) {
 		x.in_domain = xcalloc(b->model->ndomains, sizeof(*x.in_domain));
 		set_written_copies(u, &f, &x);

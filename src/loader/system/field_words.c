@@ -12,7 +12,9 @@ const char *const failover_words[] = {
 };
 const char *const fencing_words[] = {[FENCING_QUORUM] = "quorum", [FENCING_NONE] = "none",
                                      [FENCING_OPERATOR] = "operator", NULL};
-const char *const electorate_words[] = {"configured", "live", "settled", NULL};
+const char *const electorate_words[] = {"configured", "live", "settled", "leaving", NULL};
+const char *const returns_without_words[] = {"nothing", "writes", "vote", NULL};
+const char *const shard_outage_words[] = {"alone", "all", "pools", NULL};
 const char *const restart_words[] = {"quorum", "all", "last", "clean", "manual",
                                      "component", "any", NULL};
 const char *const frozen_words[] = {"serves", "leader", "stops", NULL};

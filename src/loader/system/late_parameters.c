@@ -25,7 +25,7 @@ static const struct { const char *system, *name; } late_parameters[] = {
 	{"hbase", "zookeeper"},
 	{"kafka", "eligible_leader_replicas"}, {"kafka", "replica_lag_time"}, {"kafka", "version"},
 	{"kraft", "kraft_version"},
-	{"minio", "drives"}, {"minio", "drives_in_set"},
+	{"minio", "drives"}, {"minio", "drives_in_set"}, {"minio", "parity"},
 	{"mirrormaker", "cluster"}, {"mirrormaker", "version"}, {"nats-jetstream", "version"},
 	{"pd", "version"},
 	{"postgres-patroni", "confirmed_by"}, {"postgres-patroni", "promotion"},
@@ -36,7 +36,7 @@ static const struct { const char *system, *name; } late_parameters[] = {
 	{"redis-cluster", "snapshots"},
 	{"redis-sentinel", "appendonly"}, {"redis-sentinel", "min-replicas-to-write"},
 	{"redis-sentinel", "snapshots"}, {"scylladb", "version"}, {"tikv", "max_store_down_time"},
-	{"vault", "seal"}, {"zookeeper", "autocreate"},
+	{"seaweedfs", "placement"}, {"vault", "seal"}, {"zookeeper", "autocreate"},
 };
 
 void mark_late_parameters(struct system *s)

@@ -54,9 +54,11 @@ static void read_words(const struct system_use *u)
 	const struct scalar *fields = u->layer.fields;
 	struct semantics *sem = &u->s->sem;
 	int unclean = read_word(u, SYSTEM_UNCLEAN, WORDS("manual", "auto", "failure"));
+	int stale = read_word(u, SYSTEM_STALE, WORDS("none", "serve", "synced"));
 
 	sem->has_leader = read_word(u, SYSTEM_LEADER, WORDS("one", "none")) == 0;
-	sem->serves_stale = read_word(u, SYSTEM_STALE, WORDS("none", "serve")) == 1;
+	sem->serves_stale = stale > 0;
+	sem->stale_needs_leader = stale == 2;
 	sem->failover = (enum failover)read_word(u, SYSTEM_FAILOVER, failover_words);
 	sem->fencing = (enum fencing)read_word(u, SYSTEM_FENCING, fencing_words);
 	sem->unclean = unclean > 0;
@@ -90,7 +92,24 @@ static void read_words(const struct system_use *u)
 	sem->arbiters_break_ties = read_word(u, SYSTEM_ARBITER_VOTES, WORDS("always", "ties")) == 1 &&
 	                           !counts_current_members(sem);
 	sem->starts_empty = read_word(u, SYSTEM_START_EMPTY, WORDS("never", "accept")) == 1;
-	read_word(u, SYSTEM_COPIES_APART, WORDS("all", "two", "sets")); /* set_copies() has used it */
+	sem->shard_outage = (enum shard_outage)read_word(u, SYSTEM_SHARD_OUTAGE, shard_outage_words);
+	sem->writes_elsewhere = read_word(u, SYSTEM_NEW_WRITES, WORDS("fixed", "elsewhere")) == 1;
+	/* set_copies() has used it */
+	if (!is_replication_code(evaluate_setting(u, fields[SYSTEM_COPIES_APART]).text))
+		read_word(u, SYSTEM_COPIES_APART, WORDS("all", "two", "sets"));
+}
+
+/* Under a leader, a member that lacks writes is out of sync, which `catch_up` says. */
+static void read_returns_without(const struct system_use *u)
+{
+	struct semantics *sem = &u->s->sem;
+
+	sem->returns_without =
+		(enum returns_without)read_word(u, SYSTEM_RETURNS_WITHOUT, returns_without_words);
+	if (sem->returns_without != WITHOUT_WRITES || !sem->has_leader)
+		return;
+	sem->returns_without = WITHOUT_NOTHING;
+	sem->keeps_gaps = true;
 }
 
 static const char *read_command(const struct system_use *u, enum system_field field)
@@ -216,6 +235,7 @@ void resolve_semantics(const struct system_use *u)
 		if (p->is_set)
 			chosen_text(u->l, p, u->pos);
 	read_words(&same_for_all);
+	read_returns_without(&same_for_all);
 	ARRAY_EACH(f, duration_fields, COUNT_OF(duration_fields)) {
 		duration *d = (duration *)(void *)((char *)&s->sem + f->offset);
 		struct scalar text = evaluate_setting(&same_for_all, same_for_all.layer.fields[f->field]);
@@ -228,6 +248,8 @@ void resolve_semantics(const struct system_use *u)
 		s->sem.detect_slow = s->sem.detect;
 	s->sem.handover_command = read_command(&same_for_all, SYSTEM_HANDOVER_COMMAND);
 	s->sem.start_command = read_command(&same_for_all, SYSTEM_START_COMMAND);
+	if (s->sem.returns_without != WITHOUT_NOTHING)
+		s->sem.return_command = read_command(&same_for_all, SYSTEM_RETURN_COMMAND);
 	s->sem.move_command = read_command(&same_for_all, SYSTEM_MOVE_COMMAND);
 	if (!s->sem.move_command)
 		s->sem.move_command = s->sem.handover_command;

@@ -39,7 +39,10 @@
 	X(DISK, "disk", __VA_ARGS__) X(MOVE_COMMAND, "move_command", __VA_ARGS__) \
 	X(DETECT_SLOW, "detect_slow", __VA_ARGS__) X(DETECTOR, "detector", __VA_ARGS__) \
 	X(SYNCS, "syncs", __VA_ARGS__) X(READ_FROM, "read_from", __VA_ARGS__) \
-	X(AFTER_SPLIT, "after_split", __VA_ARGS__) X(DATA_IN, "data_in", __VA_ARGS__)
+	X(AFTER_SPLIT, "after_split", __VA_ARGS__) X(DATA_IN, "data_in", __VA_ARGS__) \
+	X(RETURNS_WITHOUT, "returns_without", __VA_ARGS__) \
+	X(RETURN_COMMAND, "return_command", __VA_ARGS__) \
+	X(SHARD_OUTAGE, "shard_outage", __VA_ARGS__) X(NEW_WRITES, "new_writes", __VA_ARGS__)
 
 enum system_field {
 #define X(id, ...) SYSTEM_##id,
@@ -274,6 +277,8 @@ void add_assumed_settings(struct loader *l, const struct system *system, const p
  * the service lists its machines under `replicas`.
  */
 void set_copies(const struct system_use *u, bool is_list);
+/* Returns whether a value of `copies_apart` is three digits, as in SeaweedFS. */
+bool is_replication_code(const char *text);
 
 /* ---- expansion.c ---- */
 
@@ -361,6 +366,11 @@ bool may_be_instances(struct loader *l, const struct service_draft *draft,
  * file sets roles in the list.
  */
 bool split_cluster(const struct system_use *u, bool has_roles);
+
+/* ---- vital_shards.c ---- */
+
+/* Returns service.vital_shards. Call it after resolve_semantics(). */
+uint32_t count_vital_shards(const struct builder *b, const struct service *s);
 
 /* ---- unknown_system.c ---- */
 

@@ -6,6 +6,7 @@
 #include "words/name_words.h"
 #include "words/phrases.h"
 #include "words/situation_words.h"
+#include "words/why_words.h"
 
 enum { MOST_NOTES = 6, MOST_EXPLAINED_LINES = 200, MOST_NAMED = 3 };
 
@@ -61,6 +62,19 @@ static void add_recovery_time(struct strbuf *sb, const struct outcome *o)
 	              restores ? "Recovery from the backup" : "Recovery", o->rto);
 }
 
+static bool needs_note(const struct outcome_line *line)
+{
+	return has_problem(line) || line->is_pause_too_long || line->now->outcome.incomplete;
+}
+
+static void add_incomplete(struct strbuf *sb, const struct outcome_table *t, uint32_t shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(t->state, shard);
+
+	why_incomplete(sb, &why);
+	sb_addc(sb, '.');
+}
+
 static void add_note_text(struct strbuf *sb, const struct outcome_table *t,
                           const struct problem_note *n)
 {
@@ -70,6 +84,8 @@ static void add_note_text(struct strbuf *sb, const struct outcome_table *t,
 		sb_add_problem_note(sb, t->state, line->now, &(struct noted_shards){
 			.first = line->examples[0], .n = n->nshards, .back = n->back, .sides = t->sides});
 		add_recovery_time(sb, &line->now->outcome);
+	} else if (line->now->outcome.incomplete) {
+		add_incomplete(sb, t, line->examples[0]);
 	}
 	if (line->is_pause_too_long)
 		add_pause(sb, t, line);
@@ -148,7 +164,7 @@ void sb_add_problem_notes(struct strbuf *sb, const struct outcome_table *t)
 	size_t explained = 0;
 
 	list_worst_lines(t, &lines);
-	VEC_KEEP(line, &lines, has_problem(*line) || (*line)->is_pause_too_long);
+	VEC_KEEP(line, &lines, needs_note(*line));
 	if (t->worst >= DAMAGE_OUTAGE) {
 		cures = xcalloc(t->model->nservices, sizeof(*cures));
 		find_curing_places(t->state, cures);
@@ -164,4 +180,21 @@ void sb_add_problem_notes(struct strbuf *sb, const struct outcome_table *t)
 	if (explained < lines.len)
 		sb_add_phrase(sb, NULL, "  Not shown: {count %zu|more problem|more problems}. Add "
 		              "--verbose for details.\n", lines.len - explained);
+}
+
+void sb_add_guessed_sides(struct strbuf *sb, const struct outcome_table *t)
+{
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+	VEC_EACH(line, &t->lines) {
+		const bool is_listed = services.len && services.at[services.len - 1] == line->service;
+
+		if (line->now->side_is_guessed && !is_listed)
+			vec_push(&services, line->service);
+	}
+	if (!services.len)
+		return;
+	sb_add(sb, "assumes: the larger side of the partition keeps ");
+	sb_add_list_of(sb, t->model, services.at, services.len, MOST_NAMED, sb_add_leading_service);
+	sb_add(sb, ", because the file doesn't say what decides a failover\n");
 }

@@ -109,7 +109,7 @@ void whatif_answer(FILE *out, struct state *s, const struct step *steps, size_t 
 {
 	const struct model *m = engine_model(state_first_engine(s));
 	CLEANUP(played_steps_release) struct played_steps p = {.nfound = nfound};
-	CLEANUP(sb_release) struct strbuf notes = {0};
+	CLEANUP(sb_release) struct strbuf notes = {0}, guesses = {0};
 	CLEANUP(named_doubt_release) struct named_doubt doubt;
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
@@ -127,6 +127,8 @@ void whatif_answer(FILE *out, struct state *s, const struct step *steps, size_t 
 	sb_add(&notes, sb_text(&p.remarks));
 	print_paragraph(out, &notes);
 	print_paragraph(out, &p.earlier);
+	sb_add_guessed_sides(&guesses, &t);
+	print_paragraph(out, &guesses);
 	if (doubt.about.len && !doubt.decides) {
 		fputc('\n', out);
 		print_named_doubt(out, m, &doubt, "");

@@ -73,6 +73,8 @@ void sb_add_leading_service(struct strbuf *sb, const struct model *m, uint32_t s
 void print_outcome_table(FILE *out, const struct outcome_table *t, bool colour);
 /* Adds a line with the cause and the remedy for each of the worst problems. */
 void sb_add_problem_notes(struct strbuf *sb, const struct outcome_table *t);
+/* Adds a line if the result is a guess about which side of a partition goes on. */
+void sb_add_guessed_sides(struct strbuf *sb, const struct outcome_table *t);
 
 /* ---- steps_json.c ---- */
 

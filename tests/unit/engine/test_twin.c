@@ -193,16 +193,16 @@ static void tolerance__is_what_the_slow_twin_says(void **state)
 	}
 }
 
-/* Lets about half of the services have their data in their dependencies, and a few have none. */
-static void move_data_to_needs(struct trial *t)
+/* Sets a field in about half of the services, in a few of them to the `rare` value. */
+static void set_in_some_services(struct trial *t, const char *field, const char *usual, const char *rare)
 {
 	for (uint32_t i = 0; i < t->plan.nservices; i++) {
 		char *fields = t->plan.services[i].fields;
 		size_t len = strlen(fields);
 
 		if (rng_percent(&t->rng, 60))
-			snprintf(fields + len, sizeof(t->plan.services[i].fields) - len, "    data_in: %s\n",
-			         rng_percent(&t->rng, 85) ? "needs" : "none");
+			snprintf(fields + len, sizeof(t->plan.services[i].fields) - len, "    %s: %s\n", field,
+			         rng_percent(&t->rng, 85) ? usual : rare);
 	}
 	sb_clear(&t->yaml);
 	sb_add_plan(&t->yaml, &t->plan, IN_ORDER);
@@ -223,11 +223,29 @@ static void data_in_other_services__is_what_the_slow_twin_says(void **state)
 		struct trial t;
 
 		trial_start(&t, f.seed, plays);
-		move_data_to_needs(&t);
+		set_in_some_services(&t, "data_in", "needs", "none");
 		trial_actions(&t, 1 + rng_below(&t.rng, MAX_TRIAL_STEPS));
 		must_agree(&t, &met);
 		if (tolerance_differs(&f, t.m, &t.steps))
 			shrink_and_fail(&t, &f);
+		trial_end(&t);
+	}
+}
+
+static void shards_that_stop_together__do_what_the_slow_twin_says(void **state)
+{
+	const uint32_t plays = PLAY_NEEDS | PLAY_PASS | PLAY_CUTS | PLAY_REPLACE | PLAY_ACCEPT | PLAY_STOP;
+	uint64_t cases = random_cases(TRIALS / 10);
+	struct duel_met met = {0};
+
+	(void)state;
+	for (uint64_t i = 0; i < cases; i++) {
+		struct trial t;
+
+		trial_start(&t, first_seed(TRIAL_SEED) + i, plays);
+		set_in_some_services(&t, "shard_outage", "all", "pools");
+		trial_actions(&t, 1 + rng_below(&t.rng, MAX_TRIAL_STEPS));
+		must_agree(&t, &met);
 		trial_end(&t);
 	}
 }
@@ -461,6 +479,7 @@ int main(void)
 		cmocka_unit_test(engine__says_what_its_slow_twin_says_of_a_few_rules_at_a_time),
 		cmocka_unit_test(tolerance__is_what_the_slow_twin_says),
 		cmocka_unit_test(data_in_other_services__is_what_the_slow_twin_says),
+		cmocka_unit_test(shards_that_stop_together__do_what_the_slow_twin_says),
 		cmocka_unit_test(next_leaders__are_those_of_the_slow_twin),
 		cmocka_unit_test(two_azs_that_hear_a_third__are_not_two_halves),
 		cmocka_unit_test(a_split__has_as_many_sides_as_write_apart),

@@ -1,0 +1,85 @@
+/*
+ * shard_outage - stops the shards of a service whose system can't run without another one
+ *
+ * Transitions only know a shard's own replicas, so this is applied to their outcomes on demand,
+ * like the losses in storage_loss.c. The shards go on with their failovers, as real ones do.
+ */
+#include "engine/impact_p.h"
+
+static bool is_out(const struct outcome *o)
+{
+	return o->writes == ANSWER_NO && !is_yes_or_partial(o->reads);
+}
+
+static struct stopping_shard first_shard_out(const struct engine *e, const struct service *sv,
+                                             const transition_id *at)
+{
+	for (uint32_t i = 0; i < sv->nshards; i++)
+		if (is_out(transition_outcome(e, at[sv->first_shard + i])))
+			return (struct stopping_shard){sv->first_shard + i, i < sv->vital_shards};
+	return (struct stopping_shard){NO_SHARD, false};
+}
+
+struct stopping_shard find_stopping_shard(const struct state *s, uint32_t service)
+{
+	const struct service *sv = &s->model->services[service];
+
+	if (!sv->vital_shards || !s->answer_counts[service].writes[ANSWER_NO])
+		return (struct stopping_shard){NO_SHARD, false};
+	return first_shard_out(s->engine, sv, s->at);
+}
+
+void stop_with_shard(struct outcome *o, struct stopping_shard by)
+{
+	if (by.shard == NO_SHARD || is_out(o) || (o->writes == ANSWER_NO && !by.stops_reads))
+		return;
+	o->stopped_by_shard = true;
+	o->writes = ANSWER_NO;
+	if (by.stops_reads)
+		o->reads = ANSWER_NO;
+	if (o->split)
+		return;
+	if (is_yes_or_partial(o->reads))
+		o->status = STATUS_READ_ONLY;
+	else
+		o->status = o->reads == ANSWER_STALE ? STATUS_STALE : STATUS_DOWN;
+}
+
+/* ---- counts for forecasts and for the last step ---- */
+
+static void add_stopped_shard(const struct outcome *was, const struct outcome *alone,
+                              const struct outcome *is, struct impact *ret)
+{
+	const bool loses_writes = is_yes_or_partial(was->writes) && is_yes_or_partial(alone->writes);
+	const bool loses_reads = are_reads_worse(was, is) && !are_reads_worse(was, alone);
+	const bool stops_alone =
+		(is_yes_or_partial(was->writes) && !loses_writes) || are_reads_worse(was, alone);
+
+	ret->writes += loses_writes;
+	ret->reads += loses_reads;
+	if (stops_alone || !(loses_writes || loses_reads))
+		return;
+	ret->stops++;
+	ret->read_only += is_yes_or_partial(is->reads);
+	ret->down += !is_yes_or_partial(is->reads);
+}
+
+void impact_add_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
+                             struct impact *ret)
+{
+	const struct service *sv = &s->model->services[service];
+	const struct stopping_shard by = find_stopping_shard(s, service);
+
+	if (by.shard == NO_SHARD)
+		return;
+	const struct stopping_shard earlier = first_shard_out(s->engine, sv, before);
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		const struct outcome *alone = transition_outcome(s->engine, s->at[g]);
+		struct outcome was = *transition_outcome(s->engine, before[g]), is = *alone;
+
+		stop_with_shard(&was, earlier);
+		stop_with_shard(&is, by);
+		if (is.stopped_by_shard)
+			add_stopped_shard(&was, alone, &is, ret);
+	}
+}

@@ -1,0 +1,132 @@
+/*
+ * returns - what members lack after they return: writes, their vote, or contact with a leader
+ *
+ * With `returns_without: writes`, data stays on the members that were in sync when it was written.
+ * Each such set with a *gap* is kept among the pending configurations, so that the data verdict
+ * covers it, and reads need enough members of each. An operator closes the gaps of all members that
+ * are up. A replaced member is filled automatically.
+ *
+ *	drain n3, heal n3    some writes are only on n1 and n2
+ *	drain n1             with two fragments needed, these can't be read
+ *
+ * Members without a vote are replicas that wait to start: see unready.c.
+ */
+#include "engine/verdict/step_p.h"
+
+/* ---- gaps ---- */
+
+/* `members` are those of a pending configuration. */
+static bool lacks_writes(const uint8_t *members, uint16_t i)
+{
+	return member_info(members[i])->acknowledges &&
+	       (members[i] & (MEMBER_IN_SYNC | MEMBER_REPLACED)) != MEMBER_IN_SYNC;
+}
+
+static bool keeps_writes_apart(const struct shard_class *k)
+{
+	return k->sem->returns_without == WITHOUT_WRITES && k->sem->min_fragments;
+}
+
+bool has_gap(const struct shard_class *k, const uint8_t *members)
+{
+	for (uint16_t i = 0; keeps_writes_apart(k) && i < k->n; i++)
+		if (lacks_writes(members, i))
+			return true;
+	return false;
+}
+
+/* The replicas that have the writes of a configuration on their disks. */
+struct holders { uint32_t all, live; };
+
+static struct holders count_holders(const struct eval *ev, const uint8_t *members)
+{
+	struct holders holders = {0};
+
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		if (!member_votes_with_data(members[i]) || lacks_writes(members, i) ||
+		    (ev->faults_real[i] & GONE_EMPTY) || ev->empty_voter[i])
+			continue;
+		holders.all++;
+		holders.live += is_live(ev->faults, i);
+	}
+	return holders;
+}
+
+/* Writes that no return can bring back are lost, and nobody waits for them. */
+bool misses_writes(const struct eval *ev)
+{
+	const uint32_t needed = ev->class->sem->min_fragments;
+
+	if (!keeps_writes_apart(ev->class) || ev->restored || ev->recovery_forced)
+		return false;
+	ARRAY_EACH(config, ev->before->pending, ev->before->npending) {
+		struct holders holders = count_holders(ev, config->members);
+
+		if (holders.all >= needed && holders.live < needed)
+			return true;
+	}
+	return false;
+}
+
+static bool was_refilled(const struct eval *ev, uint16_t i)
+{
+	return (ev->faults[i] & GONE_EMPTY) || ev->empty_voter[i];
+}
+
+static void close_gap(struct eval *ev, uint8_t *members)
+{
+	if (count_holders(ev, members).live < ev->class->sem->min_fragments)
+		return;
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		if (!lacks_writes(members, i) || !is_live(ev->faults_settled, i) ||
+		    !(was_refilled(ev, i) || is_completed_by_operator(ev, i)))
+			continue;
+		members[i] = (uint8_t)((members[i] | MEMBER_IN_SYNC) & ~MEMBER_REPLACED);
+		ev->completed |= !was_refilled(ev, i);
+	}
+}
+
+/* ---- stale reads ---- */
+
+bool has_no_synced_copy(const struct eval *ev)
+{
+	for (uint16_t i = 0; ev->class->sem->stale_needs_leader && i < ev->class->n; i++)
+		if (is_live(ev->faults, i) && member_info(ev->members[i])->holds_live_copy &&
+		    !(ev->notes[i] & NOTE_UNSYNCED))
+			return false;
+	return ev->class->sem->stale_needs_leader;
+}
+
+/* ---- both ---- */
+
+enum answer reads_after_returns(const struct eval *ev, enum answer writes, enum answer reads)
+{
+	if (reads != ANSWER_NO && misses_writes(ev))
+		reads = ev->class->sem->serves_stale ? ANSWER_STALE : ANSWER_NO;
+	if (reads == ANSWER_STALE && writes == ANSWER_NO && has_no_synced_copy(ev))
+		return ANSWER_NO;
+	return reads;
+}
+
+void settle_returns(struct eval *ev)
+{
+	for (uint32_t p = 0; p < ev->npending; p++)
+		if (ev->pending_is_safe[p])
+			close_gap(ev, ev->pending_members[p]);
+	if (!ev->class->sem->stale_needs_leader || ev->writes == ANSWER_NO)
+		return;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		if (is_live(ev->faults_settled, i))
+			ev->notes[i] &= (uint8_t)~NOTE_UNSYNCED;
+}
+
+bool is_incomplete(const struct eval *ev, uint16_t i)
+{
+	if (ev->class->sem->returns_without == WITHOUT_VOTE)
+		return ev->unready[i] & UNREADY_WAITING;
+	for (uint32_t p = 0; p < ev->npending; p++)
+		if (ev->pending_is_safe[p] && is_live(ev->faults_settled, i) &&
+		    lacks_writes(ev->pending[p].members, i))
+			return true;
+	return false;
+}
