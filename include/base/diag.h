@@ -42,6 +42,11 @@ struct diag {
 	const char *identity;     /* text for fingerprints instead of the message, or NULL */
 	const char *hint;         /* what to do next, or NULL */
 	/*
+	 * The text for people prints findings with the same code and cause once, and lists the others
+	 * with their variants: what is different in their hints. Both can be NULL.
+	 */
+	const char *cause, *variant;
+	/*
 	 * for findings in an export, the position of the requirement in the placement file; line 0 if
 	 * unused
 	 */

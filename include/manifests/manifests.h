@@ -105,6 +105,7 @@ struct room_answer {
 	const char *domain;        /* that fails, or NULL */
 	enum pod_room room;
 	uint32_t pending;          /* pods that stay pending at least */
+	bool waits_for_disks;      /* pods may wait for a disk that failed; they are not counted */
 	const char *lacks;         /* "cpu" or another resource, "affinity" or "spread"; or NULL */
 	const struct workload *most; /* private: the one that requests most of it */
 	double used[2];            /* what pods request of the CPU and memory that are left; 1: all */
@@ -119,6 +120,8 @@ struct room_report {
 	uint32_t files;            /* that have its pods */
 	uint32_t pods;             /* that need room */
 	uint32_t without_requests; /* of these, without a request for CPU or memory */
+	uint32_t tolerating;       /* of these, that tolerate the taints of a failed node */
+	uint32_t stateful;         /* of these, that are replaced only once their Node is deleted */
 	uint32_t nodes_down;       /* that aren't ready */
 	const char *missing_pods;  /* see manifest_options */
 };

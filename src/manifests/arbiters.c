@@ -39,7 +39,7 @@ struct pod_rules common_rules(struct arena *a, const struct pod_rules *own,
 	for (const struct domain_rule *d = own->domain_rules; d; d = d->next) {
 		struct domain_rule copy = *d;
 
-		copy.others -= copy.others ? other->result.replicas : 0;
+		copy.others -= copy.others < other->result.replicas ? copy.others : other->result.replicas;
 		if (selector_matches(&d->selector, other->rules.labels))
 			add_domain_rule(a, copy, &rules);
 	}
@@ -59,4 +59,25 @@ bool survives_with_arbiter(struct manifests *m, const struct workload *w,
 	bool survives = !answer.fails[w->required];
 	free(answer.pods);
 	return survives;
+}
+
+struct selector selector_with_arbiter(struct arena *a, const struct workload *w)
+{
+	struct selector both = {0};
+	struct match_expression **end = &both.first;
+
+	for (const struct match_expression *e = w->selector.first; e; e = e->next) {
+		const char *own = label_value(w->rules.labels, e->key);
+		const char *other = label_value(w->arbiter->rules.labels, e->key);
+
+		if (!own || !other)
+			continue;
+		const char *values[] = {own, strcmp(own, other) ? other : NULL, NULL};
+		const struct match_expression either = {
+			.key = e->key, .operator = MATCH_IN, .values = arena_copy(a, values, sizeof(values)),
+		};
+		*end = arena_copy(a, &either, sizeof(either));
+		end = &(*end)->next;
+	}
+	return both;
 }

@@ -110,6 +110,9 @@ static void reuse_zones(struct manifests *m, const struct zone_names *mentioned)
 		use_known_zones(m, mentioned, &rules->node_selector);
 		for (const struct node_term *t = rules->node_terms; t; t = t->next)
 			use_known_zones(m, mentioned, &t->labels);
+		for (const struct disk_topology *d = rules->disk_topologies; d; d = d->next)
+			for (const struct node_term *t = d->terms; t; t = t->next)
+				use_known_zones(m, mentioned, &t->labels);
 	}
 }
 
@@ -125,6 +128,9 @@ void name_zones(struct manifests *m)
 		add_names(&mentioned, &rules->node_selector);
 		for (const struct node_term *t = rules->node_terms; t; t = t->next)
 			add_names(&mentioned, &t->labels);
+		for (const struct disk_topology *d = rules->disk_topologies; d; d = d->next)
+			for (const struct node_term *t = d->terms; t; t = t->next)
+				add_names(&mentioned, &t->labels);
 	}
 	if (mentioned.all.len > m->cluster->zones.len)
 		reuse_zones(m, &mentioned);
@@ -199,6 +205,11 @@ void assume_labels(struct manifests *m, struct workload *w)
 	remove_unknown(&a, &w->rules.node_selector);
 	for (struct node_term *t = w->rules.node_terms; t; t = t->next)
 		remove_unknown(&a, &t->labels);
+	for (const struct disk_topology *d = w->rules.disk_topologies; d; d = d->next)
+		for (struct node_term *t = d->terms; t; t = t->next)
+			remove_unknown(&a, &t->labels);
+	if (w->rules.node_name) /* all nodes are alike */
+		w->rules.node_name = m->cluster->nodes.at->name;
 	/* domains of an unknown label can be anywhere, so that these rules permit every node */
 	for (struct domain_rule *d = w->rules.domain_rules; d; d = d->next)
 		if (d->required && !label_value(m->cluster->nodes.at->labels, d->key) &&

@@ -14,15 +14,62 @@ static uint64_t budget_share(const char *text, uint64_t pods)
 	return strchr(text, '%') ? (n * pods + 99) / 100 : n;
 }
 
-/* How many pods may be evicted at once while all are up. */
-static uint64_t allowed_evictions(const struct budget *b, uint64_t pods)
+/*
+ * How many pods may be evicted at once while all are up. `extra`: pods that count as healthy, but
+ * whose number the budget doesn't expect.
+ */
+static uint64_t allowed_evictions(const struct budget *b, uint64_t pods, uint64_t extra)
 {
+	uint64_t least = pods + extra; /* without a limit, nothing may be evicted */
+
 	if (b->max_unavailable) {
 		uint64_t most = budget_share(b->max_unavailable, pods);
-		return most < pods ? most : pods;
+
+		least = most < pods ? pods - most : 0;
+	} else if (b->min_available) {
+		least = budget_share(b->min_available, pods);
 	}
-	uint64_t least = b->min_available ? budget_share(b->min_available, pods) : pods;
-	return least < pods ? pods - least : 0;
+	return least < pods + extra ? pods + extra - least : 0;
+}
+
+/* The pods that a budget counts. */
+struct budget_pods {
+	uint64_t expected; /* of controllers that can be scaled */
+	uint64_t lasting;  /* of DaemonSets, and single ones */
+	uint64_t passing;  /* of Jobs */
+	const struct other_pods *other;    /* the first that belong to no workload, or NULL */
+	const struct other_pods *unscaled; /* the first whose controller can't be scaled, or NULL */
+};
+
+/* The budget's workloads are in index->matches. */
+static struct budget_pods count_budget_pods(const struct manifests *m,
+                                            const struct pod_index *index, const struct budget *b)
+{
+	struct budget_pods pods = {0};
+
+	VEC_EACH(number, &index->matches)
+		pods.expected += m->workloads.at[*number].result.replicas;
+	VEC_EACH(o, &m->other_pods) {
+		if (!o->pods || !selects_other_pods(m, &b->selector, b->space, b->file, o))
+			continue;
+		if (o->owner == OWNER_REPLICA_SET)
+			pods.expected += o->pods;
+		else if (o->owner == OWNER_JOB)
+			pods.passing += o->pods;
+		else
+			pods.lasting += o->pods;
+		if (!pods.other)
+			pods.other = o;
+		if (!pods.unscaled && (o->owner == OWNER_JOB || o->owner == OWNER_DAEMON_SET))
+			pods.unscaled = o;
+	}
+	return pods;
+}
+
+/* Whether the limit depends on how many pods their controllers want. */
+static bool needs_scale(const struct budget *b)
+{
+	return b->max_unavailable || (b->min_available && strchr(b->min_available, '%'));
 }
 
 /* Adds a finding in the file that has the budget. */
@@ -54,12 +101,49 @@ struct evicted {
 static struct evicted evicted_members(const struct workload *w)
 {
 	if (w->group)
-		return (struct evicted){w->group->name, w->group->replicas, w->group->needs};
+		return (struct evicted){w->group->name, w->group->replicas, w->group->drain_needs};
 	return (struct evicted){w->result.name, w->result.replicas, w->drain_needs};
 }
 
+/* "selector: {matchLabels: {app: db}}", for the pods that must not be evicted together. */
+static const char *budget_selector(struct manifests *m, const struct workload *w)
+{
+	CLEANUP(sb_release) struct strbuf sb = {0};
+
+	sb_add(&sb, "selector: ");
+	sb_add_selector_yaml(&sb, w->group ? &w->group->selector : &w->selector);
+	return sb_to_arena(&sb, &m->arena);
+}
+
+/* How to keep other pods out of a budget. */
+static const char *exclude_from_budget(struct manifests *m, const struct workload *w)
+{
+	if (w->lookalikes || !w->selector.first)
+		return "give the other pods different labels";
+	return arena_printf(&m->arena, "set %s", budget_selector(m, w));
+}
+
+static const char *advice_for_outage(struct manifests *m, const struct budget *b,
+                                     const struct workload *w, const struct budget_pods *pods)
+{
+	const struct evicted e = evicted_members(w);
+
+	if (e.needs >= e.replicas)
+		return arena_printf(&m->arena, "use more replicas: %s needs all %u", e.name, e.replicas);
+	if (b->is_fixed)
+		return arena_printf(&m->arena, "the operator has no setting for it; drain at most %u of their "
+		                    "nodes at once", e.replicas - e.needs);
+	const char *limit =
+		arena_printf(&m->arena, "%s maxUnavailable: %u", limit_verb(b), e.replicas - e.needs);
+	if (pods->other)
+		return arena_printf(&m->arena, "%s, and %s", limit, exclude_from_budget(m, w));
+	if (pods->expected != e.replicas)
+		return arena_printf(&m->arena, "%s in a budget for these pods alone", limit);
+	return limit;
+}
+
 static void report_outage(struct manifests *m, const struct budget *b, struct workload *w,
-                          uint64_t allowed, uint64_t pods)
+                          uint64_t allowed, const struct budget_pods *pods)
 {
 	const struct evicted e = evicted_members(w), *r = &e;
 	const char *key = b->max_unavailable ? "maxUnavailable" : "minAvailable";
@@ -72,24 +156,36 @@ static void report_outage(struct manifests *m, const struct budget *b, struct wo
 	sb_addf(&text, "%s: ", key);
 	sb_add_clean(&text, value ? value : "", value ? strlen(value) : 0);
 	sb_add(&text, b->pos.line ? "" : ", the default of the operator,");
-	if (pods == r->replicas)
+	if (pods->expected == r->replicas && !pods->other)
 		sb_addf(&text, " lets a drain take %u of %u members; %s needs %u", lost, r->replicas, r->name,
 		        r->needs);
 	else
 		sb_addf(&text, " counts the pods of several workloads, so that a drain may take %u of the %u "
 		               "members of %s, which needs %u", lost, r->replicas, r->name, r->needs);
-	struct diag *d = add_budget_finding(m, b, w, "FL602", SEVERITY_ERROR, sb_text(&text));
+	enum severity severity = b->is_fixed ? SEVERITY_WARNING : SEVERITY_ERROR;
+	struct diag *d = add_budget_finding(m, b, w, "FL602", severity, sb_text(&text));
 	diag_identity(diags, d, "a budget permits drains to stop '%s'", r->name);
-	if (r->needs < r->replicas)
-		diag_hint(diags, d, "%s maxUnavailable: %u%s", limit_verb(b), r->replicas - r->needs,
-		          pods == r->replicas ? "" : " in a budget for these pods alone");
-	else
-		diag_hint(diags, d, "use more replicas: %s needs all %u", r->name, r->replicas);
+	diag_hint(diags, d, "%s", advice_for_outage(m, b, w, pods));
+}
+
+/* The budget's controller gives up as long as such a pod exists, even one that has completed. */
+static void report_unscaled_pods(struct manifests *m, const struct budget *b,
+                                 const struct workload *w, const struct other_pods *other)
+{
+	struct diag *d = add_budget_finding(
+		m, b, w, "FL606", SEVERITY_WARNING,
+		arena_printf(&m->arena, "this budget permits no eviction of '%s' while it also matches a pod of "
+		             "%s '%s', which has no number of replicas", w->result.name, other->kind,
+		             other->name));
+
+	diag_hint(m->files.at[b->pos.line ? b->file : w->result.file].diags, d,
+	          "a drain of their nodes never ends; %s", exclude_from_budget(m, w));
 }
 
 /* Drains wait for ever if no pod may be evicted. */
 static void report_blocked_drain(struct manifests *m, const struct budget *b,
-                                 const struct workload *w, bool several)
+                                 const struct workload *w, bool several,
+                                 const struct budget_pods *pods)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	const struct evicted e = evicted_members(w);
@@ -106,8 +202,9 @@ static void report_blocked_drain(struct manifests *m, const struct budget *b,
 		diag_hint(diags, d, "a drain of their nodes never ends; use more replicas, because "
 		          "%s needs all %u", e.name, e.replicas);
 	else
-		diag_hint(diags, d, "a drain of their nodes never ends; %s maxUnavailable: 1",
-		          limit_verb(b));
+		diag_hint(diags, d, "a drain of their nodes never ends; %s maxUnavailable: 1%s%s",
+		          limit_verb(b), pods->other ? ", and " : "",
+		          pods->other ? exclude_from_budget(m, w) : "");
 }
 
 static void report_blocked_last_pod(struct manifests *m, const struct budget *b,
@@ -119,7 +216,8 @@ static void report_blocked_last_pod(struct manifests *m, const struct budget *b,
 	        w->result.name);
 	struct diag *d = add_budget_finding(m, b, w, "FL606", SEVERITY_WARNING, sb_text(&text));
 	diag_hint(m->files.at[b->file].diags, d, "a drain of its node waits until there are more pods; "
-	          "set minReplicas: 2 in the autoscaler, or %s maxUnavailable: 1", limit_verb(b));
+	          "set %s: 2 in the autoscaler, or %s maxUnavailable: 1", w->autoscaler->least_key,
+	          limit_verb(b));
 }
 
 /* Whether an earlier match is a pool of the same group. */
@@ -136,51 +234,122 @@ static bool is_group_known(const struct manifests *m, const struct pod_index *in
 void check_budget(struct manifests *m, struct pod_index *index, const struct budget *b,
                   const uint32_t *covering)
 {
-	uint64_t pods = 0, allowed;
-
 	find_pods(index, &b->selector, b->space, b->file);
-	for (size_t i = 0; i < index->matches.len; i++)
-		pods += m->workloads.at[index->matches.at[i]].result.replicas;
-	allowed = allowed_evictions(b, pods);
+	const struct budget_pods pods = count_budget_pods(m, index, b);
+	const struct other_pods *blocking = needs_scale(b) ? pods.unscaled : NULL;
+	uint64_t usual = allowed_evictions(b, pods.expected, blocking ? 0 : pods.lasting);
+	uint64_t most =
+		blocking ? usual : allowed_evictions(b, pods.expected, pods.lasting + pods.passing);
+
 	for (size_t i = 0; i < index->matches.len; i++) {
 		uint32_t number = index->matches.at[i];
 		struct workload *w = &m->workloads.at[number];
 		const struct evicted e = evicted_members(w);
+		bool is_always_blocked = blocking && blocking->owner == OWNER_DAEMON_SET;
 
-		if (covering[number] > 1 || !allowed)
-			report_blocked_drain(m, b, w, allowed);
+		if (blocking && !i)
+			report_unscaled_pods(m, b, w, blocking);
+		if (covering[number] > 1 || !usual)
+			report_blocked_drain(m, b, w, usual, &pods);
+		else if (is_always_blocked || has_no_spare_copy(w)) /* they have findings of their own */
+			continue;
 		else if (e.replicas > 1 && !is_group_known(m, index, i) &&
-		         (allowed >= e.replicas || e.replicas - allowed < e.needs))
-			report_outage(m, b, w, allowed, pods);
-		else if (w->may_have_one_pod && index->matches.len == 1 && !allowed_evictions(b, 1))
+		         (most >= e.replicas || e.replicas - most < e.needs))
+			report_outage(m, b, w, most, &pods);
+		else if (w->may_have_one_pod && index->matches.len == 1 &&
+		         !allowed_evictions(b, 1, pods.lasting))
 			report_blocked_last_pod(m, b, w);
 	}
 }
 
-/* Whether the namespace has pods whose labels are not all known. */
-static bool has_unknown_labels(const struct manifests *m, const char *space)
+/* ---- quorums without a budget ---- */
+
+static bool lacks_budget(const struct manifests *m, const struct workload *w)
 {
-	for (size_t i = 0; i < m->workloads.len; i++)
-		if (!m->workloads.at[i].labels_are_known && !strcmp(m->workloads.at[i].result.space, space))
-			return true;
-	return false;
+	const struct evicted e = evicted_members(w);
+	bool is_kafka_pool = !strcmp(w->result.kind, "KafkaNodePool"); /* its Kafka resource has one */
+
+	return e.needs > 1 && e.needs < e.replicas && !w->is_ceph_pool && !is_kafka_pool &&
+	       (!w->group || w->group->first == w) && !w->has_unused_budget &&
+	       find_required_level(m, w->survive, e.replicas) != FAILURE_OF_NOTHING;
 }
 
-/* A budget only counts pods of its own namespace. */
-static void report_other_namespace(struct manifests *m, struct pod_index *index,
+void report_missing_budgets(struct manifests *m, const uint32_t *covering)
+{
+	for (size_t i = 0; i < m->workloads.len; i++) {
+		const struct workload *w = &m->workloads.at[i];
+		const struct evicted e = evicted_members(w);
+
+		if (covering[i] || !lacks_budget(m, w))
+			continue;
+		struct diag *d = add_manifest_finding(
+			m, w, "FL610", SEVERITY_NOTE, w->pos,
+			"'%s' has no disruption budget in these files, so drains may evict all %u members at once; "
+			"it needs %u", e.name, e.replicas, e.needs);
+		bool has_selector = w->selector.first && !w->lookalikes;
+		diag_identity(m->files.at[w->result.file].diags, d, "'%s' has no disruption budget", e.name);
+		set_advice(m, w, d, arena_printf(&m->arena, "add a PodDisruptionBudget with maxUnavailable: 1 and %s",
+		                                 has_selector ? budget_selector(m, w) : "a selector for its pods alone"));
+	}
+}
+
+/* ---- budgets without pods ---- */
+
+static bool is_beside(const struct manifests *m, const struct budget *b, const struct workload *w)
+{
+	return !w->is_ceph_pool && !strcmp(w->result.space, b->space) &&
+	       m->files.at[w->result.file].scope == m->files.at[b->file].scope;
+}
+
+/* Adds a note about a budget that isn't checked. */
+static void report_unchecked_budget(struct manifests *m, const struct budget *b, const char *why,
+                                    const char *hint)
+{
+	const struct workload nobody = {.result.name = b->name};
+	struct diag *d = add_budget_finding(
+		m, b, &nobody, "FL605", SEVERITY_NOTE,
+		arena_printf(&m->arena, "the budget '%s' is not checked: %s", b->name, why));
+
+	diag_hint(m->files.at[b->file].diags, d, "%s", hint);
+}
+
+/* Adds a note if an operator may give pods the labels. Returns whether it does. */
+static bool report_unknown_labels(struct manifests *m, const struct budget *b)
+{
+	bool any = false;
+
+	VEC_EACH(w, &m->workloads) {
+		if (w->labels_are_known || !is_beside(m, b, w) || surely_differs(&b->selector, w))
+			continue;
+		if (!any)
+			report_unchecked_budget(
+				m, b, arena_printf(&m->arena, "not all labels of the pods of '%s' are known", w->result.name),
+				"check what the operator creates: kubectl get statefulsets,deployments,pdb -o yaml | "
+				"faultline check -");
+		w->has_unused_budget = any = true;
+	}
+	return any;
+}
+
+/* A budget only counts pods of its own namespace. Returns whether others match. */
+static bool report_other_namespace(struct manifests *m, struct pod_index *index,
                                    const struct budget *b)
 {
-	CLEANUP(sb_release) struct strbuf text = {0};
-
 	find_pods(index, &b->selector, NULL, b->file);
 	if (!index->matches.len || !b->selector.first)
-		return;
-	const struct workload *w = &m->workloads.at[*index->matches.at];
-	sb_addf(&text, "this budget matches no pod: it is in the namespace '%s', and the pods of '%s' are in "
-	               "'%s'", b->space, w->result.name, w->result.space);
-	diag_identity(m->files.at[b->file].diags,
-	              add_budget_finding(m, b, w, "FL604", SEVERITY_WARNING, sb_text(&text)),
-	              "the budget '%s' matches no pod", b->name);
+		return false;
+	struct workload *w = &m->workloads.at[*index->matches.at];
+	struct diag_list *diags = m->files.at[b->file].diags;
+	struct diag *d = add_budget_finding(
+		m, b, w, "FL604", SEVERITY_WARNING,
+		arena_printf(&m->arena, "this budget matches no pod: it is %sin the namespace '%s', and the pods of "
+		             "'%s' are %sin '%s'", b->names_no_space ? "assumed to be " : "", b->space,
+		             w->result.name, w->names_no_space ? "assumed to be " : "", w->result.space));
+
+	diag_identity(diags, d, "the budget '%s' matches no pod", b->name);
+	diag_hint(diags, d, "give both the same metadata.namespace");
+	w->has_unused_budget = true;
+	return true;
 }
 
 /*
@@ -209,25 +378,31 @@ static bool report_unknown_cluster(struct manifests *m, const struct budget *b)
 void check_unused_budget(struct manifests *m, struct pod_index *index,
                          const struct budget *b, const uint32_t *covering)
 {
-	struct workload *first = NULL;
+	const struct workload *first = NULL, *any = NULL;
 	CLEANUP(sb_release) struct strbuf text = {0}, name = {0};
 
-	if (!b->pos.line || report_unknown_cluster(m, b) || has_unknown_labels(m, b->space) ||
-	    matches_other_pods(m, &b->selector, b->space, b->file))
+	if (!b->pos.line || report_unknown_cluster(m, b) || has_unread_pods(m, b->space) ||
+	    matches_other_pods(m, &b->selector, b->space, b->file) || report_unknown_labels(m, b))
 		return;
 	for (size_t i = 0; i < m->workloads.len; i++) {
 		struct workload *w = &m->workloads.at[i];
 
-		if (covering[i] || w->is_ceph_pool || strcmp(w->result.space, b->space) != 0 ||
-		    m->files.at[w->result.file].scope != m->files.at[b->file].scope)
+		if (!is_beside(m, b, w))
 			continue;
-		w->result.found[FINDING_NO_MATCH] = true;
+		any = any ? any : w;
+		if (covering[i])
+			continue;
+		w->result.found[FINDING_NO_MATCH] = w->has_unused_budget = true;
 		first = first ? first : w;
 	}
-	if (!first) {
-		report_other_namespace(m, index, b);
+	if (!first && report_other_namespace(m, index, b))
+		return;
+	if (!any) {
+		report_unchecked_budget(m, b, "these files have no workload in its namespace",
+		                        "check it together with its workload");
 		return;
 	}
+	first = first ? first : any;
 	sb_addf(&name, " of '%s'", first->result.name);
 	sb_add(&text, "this budget matches no pod: ");
 	sb_add_difference(&text, &b->selector, first->rules.labels, sb_text(&name));

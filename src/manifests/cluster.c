@@ -220,7 +220,7 @@ struct cluster *cluster_of_exports(const struct yaml_tree *const *trees, size_t 
 struct cluster *cluster_read(const struct source *source, struct diag_list *diags)
 {
 	struct cluster *c = xcalloc(1, sizeof(*c));
-	struct amount_reader amounts = {&c->arena, diags, SEVERITY_ERROR, false};
+	struct amount_reader amounts = {.arena = &c->arena, .diags = diags, .severity = SEVERITY_ERROR};
 	bool ok = yaml_tree_read(&c->tree, source, diags);
 
 	for (size_t i = 0; i < c->tree.documents.len; i++)

@@ -22,6 +22,16 @@ static inline bool is_key_of_level(const char *key, enum failure_level level)
 	return level == FAILURE_OF_ZONE ? is_zone_key(key) : !strcmp(key, HOST_LABEL);
 }
 
+static inline const char *key_of_level(enum failure_level level)
+{
+	return level == FAILURE_OF_ZONE ? ZONE_LABEL : HOST_LABEL;
+}
+
+static inline const char *name_of_level(enum failure_level level)
+{
+	return level == FAILURE_OF_ZONE ? "zone" : "node";
+}
+
 enum taint_effect { EFFECT_PREFER_NO_SCHEDULE, EFFECT_NO_SCHEDULE, EFFECT_NO_EXECUTE };
 
 struct taint {
@@ -48,6 +58,12 @@ struct cluster {
 	uint32_t size[2];          /* zones, and nodes in each; 0 for nodes that were read */
 	bool has_amounts;          /* it is known how much room a node has */
 };
+
+/* The number of the zone of a node, or that of the node itself. */
+static inline size_t domain_of_node(const struct cluster *c, size_t node, enum failure_level level)
+{
+	return level == FAILURE_OF_ZONE ? c->nodes.at[node].zone : node;
+}
 
 /* The nodes among the documents of exports, which must outlive the cluster. */
 struct cluster *cluster_of_exports(const struct yaml_tree *const *trees, size_t n,

@@ -42,7 +42,7 @@ void manifests_free(struct manifests *m)
 	arena_release(&m->arena);
 	free_all(m->files.at, m->workloads.at, m->budgets.at, m->operated.at, m->daemon_sets.at,
 	         m->other_pods.at, m->running.at, m->rooms.at, m->results.at, m->positions.at,
-	         m->unchecked.at, m);
+	         m->unchecked.at, m->claims.at, m->limit_ranges.at, m->secrets.at, m);
 }
 
 /*
@@ -105,11 +105,10 @@ static bool check_workload(struct manifests *m, struct workload *w)
 {
 	struct workload_result *r = &w->result;
 
-	find_volume_scope(m, w);
 	find_requirements(m, w);
 	struct placement_question q = question_of(m, w);
-	find_worst_placement(&q, w->required == FAILURE_OF_HOST ? FAILURE_OF_HOST : FAILURE_OF_ZONE,
-	                     &w->answer);
+	place_workload(&q, w, w->required == FAILURE_OF_HOST ? FAILURE_OF_HOST : FAILURE_OF_ZONE,
+	               &w->answer);
 	if (work_ended(m->set.work_limit))
 		return false;
 	memcpy(r->first, w->answer.first, sizeof(r->first));
@@ -136,7 +135,9 @@ static void check_running_pods(struct manifests *m)
 {
 	/* Uses the nodes of the exports, if they have any. */
 	const struct yaml_tree **trees = arena_alloc(&m->arena, (m->files.len + 1) * sizeof(*trees));
-	struct amount_reader amounts = {&m->arena, m->files.at->diags, SEVERITY_WARNING, false};
+	struct amount_reader amounts = {
+		.arena = &m->arena, .diags = m->files.at->diags, .severity = SEVERITY_WARNING,
+	};
 
 	for (size_t i = 0; i < m->files.len; i++)
 		trees[i] = &m->files.at[i].tree;
@@ -150,6 +151,13 @@ static void check_running_pods(struct manifests *m)
 	check_room(m);
 }
 
+/* An autoscaler in the same namespace comes first, and then the one in the closest file. */
+static unsigned nearness(const struct manifests *m, const struct autoscaler *a,
+                         const struct workload *w)
+{
+	return (strcmp(a->space, w->result.space) ? 0 : 4) + closeness(m, a->file, w->result.file);
+}
+
 /*
  * The least number of pods that the closest autoscaler keeps replaces the one in the workload. If a
  * single pod is enough for it, the workload is checked as it is written.
@@ -160,17 +168,29 @@ static void apply_autoscaler(const struct manifests *m, struct workload *w)
 	const struct autoscaler *found = NULL;
 
 	for (const struct autoscaler *a = m->autoscalers; a; a = a->next)
-		if (!strcmp(a->kind, r->kind) && !strcmp(a->name, r->name) && !strcmp(a->space, r->space) &&
-		    can_apply_to(m, a->file, w) &&
-		    (!found || closeness(m, a->file, r->file) >= closeness(m, found->file, r->file)))
+		if (!strcmp(a->kind, r->kind) && !strcmp(a->name, r->name) &&
+		    may_be_in_space(w, a->space, a->names_no_space) && can_apply_to(m, a->file, w) &&
+		    (!found || nearness(m, a, w) >= nearness(m, found, w)))
 			found = a;
 	if (!found)
 		return;
-	w->may_have_one_pod = found->least == 1;
-	if (found->least > 1) {
+	w->autoscaler = found;
+	w->peak = found->most;
+	w->may_have_one_pod = found->least <= 1;
+	if (found->least > 1)
 		r->replicas = found->least;
-		w->count_key = "the autoscaler's minReplicas";
-	}
+}
+
+/* Workloads without replicas have nothing to check, but selectors may be meant for their pods. */
+static void drop_idle_workloads(struct manifests *m)
+{
+	VEC_EACH(w, &m->workloads)
+		if (!w->result.replicas)
+			vec_push(&m->other_pods, (struct other_pods){
+				.rules = {.labels = w->rules.labels, .space = w->result.space},
+				.file = w->result.file,
+			});
+	VEC_KEEP(w, &m->workloads, w->result.replicas);
 }
 
 /* Adds what workloads get from other resources, once all files are read, and sorts them. */
@@ -183,14 +203,20 @@ static void complete_workloads(struct manifests *m)
 	assign_scopes(m);
 	VEC_EACH(w, &m->workloads)
 		apply_autoscaler(m, w);
-	VEC_KEEP(w, &m->workloads, w->result.replicas); /* the others have nothing to check */
+	drop_idle_workloads(m);
 	vec_sort(&m->workloads, compare_files);
+	VEC_EACH(w, &m->workloads)
+		find_volume_scope(m, w);
+	apply_limit_ranges(m);
 	name_zones(m);
-	for (size_t i = 0; i < m->workloads.len; i++)
-		assume_labels(m, &m->workloads.at[i]);
+	VEC_EACH(w, &m->workloads) {
+		assume_labels(m, w);
+		limit_early_disks(m, w);
+	}
 	find_pool_groups(m);
 	find_arbiters(m);
 	count_other_pods(m);
+	narrow_selectors(m);
 }
 
 /* Keeps the results of the first `checked` workloads, and drops the others. */
@@ -219,10 +245,11 @@ void manifests_check(struct manifests *m)
 	complete_workloads(m);
 	while (checked < m->workloads.len && check_workload(m, &m->workloads.at[checked]))
 		work_set_progress(m->set.work_limit, "checking workloads", ++checked, m->workloads.len);
-	if (checked == m->workloads.len)
+	if (checked == m->workloads.len) {
 		check_pool_groups(m);
-	if (m->workloads.len)
-		report_all_pods(m);
+		report_topics(m);
+	}
+	report_all_pods(m);
 	if (checked == m->workloads.len)
 		check_room(m);
 	store_results(m, checked);

@@ -182,6 +182,16 @@ uint32_t *domain_limits(const struct placement_question *q, const struct pod_fil
 	return limits;
 }
 
+uint32_t *first_domain_limits(const struct placement_question *q, const struct pod_filter *filter,
+                              enum failure_level level)
+{
+	struct limiting l = limiting_new(q, filter);
+	uint32_t *limits = limits_of(&l, level, false);
+
+	limiting_free(&l);
+	return limits;
+}
+
 /* ---- an example ---- */
 
 /* The accepting node that comes first: `target`, then its zone, then the emptiest one. */
@@ -225,6 +235,34 @@ static uint32_t place_example(const struct limiting *l, uint32_t target, uint32_
 	return placed;
 }
 
+/* Whether an update of the example needs more new pods beside the old ones than nodes accept. */
+static bool is_example_stuck(const struct limiting *l, const uint32_t *old)
+{
+	const struct placement_question *q = l->q;
+	const struct pod_filter *f = l->f;
+
+	if (!q->surge || q->unavailable || !f->nrules)
+		return false;
+	CLEANUP(free_pointer) struct node_pods *pods = xcalloc(f->nnodes + 1, sizeof(*pods));
+	struct domain_counts counts = domain_counts_new(f);
+	uint32_t missing = q->keeps_old_pods ? smaller(q->replicas, MOST_PLACED) : 1;
+
+	for (uint32_t i = 0; i < f->nnodes; i++)
+		pods[i].old = (uint16_t)old[i];
+	for (; missing && !work_spend(q->work_limit, 1 + f->nnodes / 16); missing--) {
+		uint32_t node = 0;
+
+		count_pods(f, pods, &counts);
+		while (node < f->nnodes && !node_accepts(f, &counts, pods, node, REVISION_NEW))
+			node++;
+		if (node == f->nnodes)
+			break;
+		pods[node].new++;
+	}
+	domain_counts_free(&counts);
+	return missing > 0;
+}
+
 /* The most pods of the example in one domain, by level. */
 static void measure_example(const struct limiting *l, const uint32_t *pods,
                             uint32_t ret[FAILURE_LEVELS])
@@ -264,6 +302,7 @@ void limit_placements(const struct placement_question *q, const struct pod_filte
 			ret->fewest = left;
 	}
 	ret->pending |= ret->fewest < l.q->replicas;
+	ret->stuck = placed == q->replicas && is_example_stuck(&l, ret->pods);
 	ret->exact = true;
 	for (enum failure_level i = 0; i < FAILURE_LEVELS; i++) {
 		ret->exact &= shown[i] == ret->worst[i];

@@ -340,6 +340,7 @@ static void continue_update(struct placement_search *s)
 {
 	const struct node_pods *pods = s->now_pods;
 	uint32_t old = 0, new = 0, replicas = s->q->replicas;
+	bool goes_on = false;
 
 	for (uint32_t i = 0; i < s->f->nnodes; i++) {
 		old += pods[i].old;
@@ -371,12 +372,15 @@ static void continue_update(struct placement_search *s)
 			changed.new++;
 			add_with_node(s, i, changed);
 			changed.new--;
+			goes_on = true;
 		}
 		if (changed.old && old + new > replicas - s->q->unavailable) {
 			changed.old--;
 			add_with_node(s, i, changed);
+			goes_on = true;
 		}
 	}
+	s->ret->stuck |= old && !goes_on;
 }
 
 /* ---- measuring ---- */

@@ -38,7 +38,8 @@ static void find_domains(struct pod_filter *f, const struct cluster *c, const ch
 static bool has_required_keys(const struct pod_rules *r, const struct cluster_node *node, bool any)
 {
 	for (const struct domain_rule *d = r->domain_rules; d; d = d->next)
-		if (d->required && (d->kind == RULE_SPREAD || (any && d->kind == RULE_TOGETHER)) &&
+		if (rule_is_enforced(r, d) &&
+		    (d->kind == RULE_SPREAD || (any && d->kind == RULE_TOGETHER)) &&
 		    !label_value(node->labels, d->key))
 			return false;
 	return true;
@@ -93,9 +94,20 @@ void pod_filter_init(struct pod_filter *f, const struct cluster *c, const struct
 		               node_is_large_enough(r, node);
 	}
 	for (const struct domain_rule *d = r->domain_rules; d; d = d->next)
-		if (d->required && d->own)
+		if (rule_is_enforced(r, d) && d->own)
 			add_rule(f, c, r, d);
 	pod_filter_number_domains(f);
+}
+
+void pod_filter_remove_zone(struct pod_filter *f, uint32_t zone)
+{
+	for (uint32_t i = 0; i < f->nnodes; i++) {
+		if (f->zone[i] != zone)
+			continue;
+		f->usable[i] = false;
+		ARRAY_EACH(rule, f->rules, f->nrules)
+			rule->domain[i] = NO_DOMAIN;
+	}
 }
 
 /* ---- pods by domain ---- */

@@ -52,6 +52,8 @@ static inline void pod_filter_release(struct pod_filter *f)
 {
 	arena_release(&f->arena);
 }
+/* Takes the nodes of a zone out of the cluster, so that they count for no rule. */
+void pod_filter_remove_zone(struct pod_filter *f, uint32_t zone);
 /* Assigns `first` of each rule, after rules were set. */
 void pod_filter_number_domains(struct pod_filter *f);
 

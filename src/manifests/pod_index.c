@@ -70,15 +70,90 @@ void pod_index_release(struct pod_index *index)
 	free_all(index->labels.at, index->matches.at);
 }
 
+bool selects_other_pods(const struct manifests *m, const struct selector *s, const char *space,
+                        size_t file, const struct other_pods *pods)
+{
+	return m->files.at[pods->file].scope == m->files.at[file].scope &&
+	       (!space || !strcmp(pods->rules.space, space)) && selector_matches(s, pods->rules.labels);
+}
+
 bool matches_other_pods(const struct manifests *m, const struct selector *s,
                         const char *space, size_t file)
 {
 	VEC_EACH(o, &m->other_pods)
-		if (!strcmp(o->rules.space, space) && !s->missing &&
-		    m->files.at[o->file].scope == m->files.at[file].scope &&
-		    selector_matches(s, o->rules.labels))
+		if (selects_other_pods(m, s, space, file, o))
 			return true;
 	return false;
+}
+
+/* ---- pods that belong to no workload ---- */
+
+static void count_daemon_pods(struct manifests *m)
+{
+	VEC_EACH(o, &m->other_pods) {
+		if (o->owner != OWNER_DAEMON_SET)
+			continue;
+		VEC_EACH(node, &m->cluster->nodes)
+			o->pods += node_is_open(&o->rules, node);
+		/* nodes of a size lack the labels that it asks for */
+		if (!o->pods && *m->cluster->size)
+			o->pods = (uint32_t)m->cluster->nodes.len;
+	}
+}
+
+/*
+ * How many pods of a DaemonSet tilt a spread constraint. As many as each domain has make no
+ * difference. While a node is gone, its domain has one less than the others.
+ */
+static uint64_t count_uneven_daemons(const struct manifests *m, const struct workload *w,
+                                     const struct domain_rule *d, const struct other_pods *o)
+{
+	struct domain_rule alone = *d;
+	struct pod_rules rules = w->rules;
+	CLEANUP(pod_filter_release) struct pod_filter filter;
+
+	alone.required = true;
+	alone.next = NULL;
+	rules.domain_rules = &alone;
+	rules.node_name = NULL;
+	pod_filter_init(&filter, m->cluster, &rules);
+	const struct filter_rule *rule = filter.rules;
+	CLEANUP(free_pointer) uint32_t *pods = xcalloc(rule->ndomains + 1, sizeof(*pods));
+	uint32_t all = 0, least = UINT32_MAX, most = 0;
+	bool is_everywhere = o->pods == filter.nnodes;
+
+	for (uint32_t i = 0; i < filter.nnodes; i++)
+		if (rule->domain[i] != NO_DOMAIN)
+			pods[rule->domain[i]] +=
+				is_everywhere || node_is_open(&o->rules, &m->cluster->nodes.at[i]);
+	ARRAY_EACH(n, pods, rule->ndomains) {
+		all += *n;
+		least = *n < least ? *n : least;
+		most = *n > most ? *n : most;
+	}
+	if (!all)
+		return 0;
+	return all - least * rule->ndomains + (most > 1 ? rule->ndomains - 1 : 0);
+}
+
+/* A Job delays a pod whose anti-affinity selects it, but it ends. */
+static uint64_t count_ownerless(const struct manifests *m, const struct workload *w,
+                                const struct domain_rule *d)
+{
+	bool spread = d->kind == RULE_SPREAD;
+	const char *space = spread ? w->result.space : NULL;
+	uint64_t n = 0;
+
+	VEC_EACH(o, &m->other_pods) {
+		if (!o->pods || !selects_other_pods(m, &d->selector, space, w->result.file, o))
+			continue;
+		if (spread)
+			n += o->owner == OWNER_DAEMON_SET ? count_uneven_daemons(m, w, d, o) : o->pods;
+		else if (o->owner != OWNER_JOB && d->written &&
+		         term_selects_namespace(d, w->result.space, o->rules.space))
+			n += o->pods;
+	}
+	return n;
 }
 
 /* ---- rules that count pods of other workloads ---- */
@@ -93,7 +168,7 @@ static uint32_t count_matches(const struct pod_index *index, const struct worklo
 		const struct workload *other = &all[index->matches.at[i]];
 
 		if (other != w && (!t || term_selects_namespace(t, w->result.space, other->result.space)))
-			n += other->result.replicas;
+			n += other->peak > other->result.replicas ? other->peak : other->result.replicas;
 	}
 	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
 }
@@ -115,6 +190,7 @@ void count_other_pods(struct manifests *m)
 	CLEANUP(pod_index_release) struct pod_index index;
 
 	index_pods(&index, m);
+	count_daemon_pods(m);
 	VEC_EACH(w, &m->workloads) {
 		if (w->is_ceph_pool)
 			continue;
@@ -130,7 +206,8 @@ void count_other_pods(struct manifests *m)
 			/* no other workload has pods of the same revision */
 			if (d->own != COUNTS_ALL_PODS)
 				continue;
-			d->others = count_matches(&index, w, spread ? NULL : d);
+			uint64_t n = count_matches(&index, w, spread ? NULL : d) + count_ownerless(m, w, d);
+			d->others = n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
 		}
 	}
 	VEC_EACH(o, &m->other_pods)
@@ -138,4 +215,64 @@ void count_other_pods(struct manifests *m)
 			find_pods(&index, &d->selector, NULL, o->file);
 			mark_kept_apart(m, &index, &o->rules, d);
 		}
+}
+
+/* ---- selectors for advice ---- */
+
+/* Helm changes these labels with each release, so that old pods would no longer count. */
+static bool is_version_label(const char *key)
+{
+	return strstr(key, "version") || strstr(key, "chart");
+}
+
+/* `value`: NULL if the pods must lack the label. */
+static void require_label(struct arena *a, struct selector *s, const char *key, const char *value)
+{
+	const char *values[] = {value, NULL};
+	const struct match_expression e = {
+		.key = key, .operator = value ? MATCH_IN : MATCH_DOES_NOT_EXIST,
+		.values = arena_copy(a, values, sizeof(values)), .next = s->first,
+	};
+
+	s->first = arena_copy(a, &e, sizeof(e));
+}
+
+/* Lets the selector of a workload exclude other pods, or counts these as its lookalikes. */
+static void tell_apart(struct arena *a, struct workload *w, const struct label *others, uint32_t n)
+{
+	if (!selector_matches(&w->selector, others))
+		return;
+	for (const struct label *l = w->rules.labels; l; l = l->next)
+		if (!is_version_label(l->key) && !is_any_of(label_value(others, l->key), l->value)) {
+			require_label(a, &w->selector, l->key, l->value);
+			return;
+		}
+	for (const struct label *l = others; l; l = l->next)
+		if (!label_value(w->rules.labels, l->key) &&
+		    (w->labels_are_known || !strcmp(l->key, JOB_LABEL))) {
+			require_label(a, &w->selector, l->key, NULL);
+			return;
+		}
+	w->lookalikes = n < MOST_REPLICAS - w->lookalikes ? w->lookalikes + n : MOST_REPLICAS;
+}
+
+void narrow_selectors(struct manifests *m)
+{
+	CLEANUP(pod_index_release) struct pod_index index;
+
+	index_pods(&index, m);
+	VEC_EACH(w, &m->workloads) {
+		if (!w->selector.first || w->is_ceph_pool)
+			continue;
+		find_pods(&index, &w->selector, w->result.space, w->result.file);
+		VEC_EACH(number, &index.matches) {
+			const struct workload *other = &m->workloads.at[*number];
+
+			if (other != w)
+				tell_apart(&m->arena, w, other->rules.labels, other->result.replicas);
+		}
+		VEC_EACH(o, &m->other_pods)
+			if (o->pods && selects_other_pods(m, &w->selector, w->result.space, w->result.file, o))
+				tell_apart(&m->arena, w, o->rules.labels, o->pods);
+	}
 }

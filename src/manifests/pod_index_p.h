@@ -23,6 +23,9 @@ void index_pods(struct pod_index *index, const struct manifests *m);
 void find_pods(struct pod_index *index, const struct selector *s, const char *space,
                size_t file);
 void pod_index_release(struct pod_index *index);
+/* Whether a selector in `file` matches these pods, in the namespace unless that is NULL. */
+bool selects_other_pods(const struct manifests *m, const struct selector *s, const char *space,
+                        size_t file, const struct other_pods *pods);
 /* Whether pods of a namespace match that belong to no workload. `file` has the selector. */
 bool matches_other_pods(const struct manifests *m, const struct selector *s,
                         const char *space, size_t file);

@@ -6,37 +6,44 @@
 #include "manifests/pod_rules_p.h"
 
 #define NAMESPACE_LABEL "kubernetes.io/metadata.name"
-#define REVISION_LABEL "pod-template-hash" /* Kubernetes adds it */
 #define MOST_SKEW 1000000u
 
 /* ---- which pods of the workload a selector counts ---- */
 
-/* matchLabelKeys: the pod's own values of these labels become part of the selector. */
-static enum own_pods narrow_by_keys(const struct yaml_node *keys, enum own_pods own)
+/* Running pods have the label already. */
+static bool is_own_revision(const struct pod_rules *r, const char *key)
 {
-	for (const struct yaml_node *k = yaml_first(keys); k && own; k = k->next) {
+	return is_any_of(key, DEPLOYMENT_REVISION, ROLLOUT_REVISION, STATEFUL_REVISION) &&
+	       (label_value(r->labels, key) || is_any_of(r->revision_label, key));
+}
+
+/*
+ * matchLabelKeys: the pod's own values of these labels become part of the selector. A key that the
+ * pod lacks is ignored.
+ */
+static enum own_pods narrow_by_keys(const struct yaml_node *keys, const struct pod_rules *r)
+{
+	enum own_pods own = COUNTS_ALL_PODS;
+
+	YAML_EACH(k, keys) {
 		const char *key = yaml_text(k);
 
 		/* no two pods share these labels, which Kubernetes adds */
 		if (is_any_of(key, "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"))
-			own = COUNTS_NO_POD;
-		else if (key && !strcmp(key, REVISION_LABEL))
+			return COUNTS_NO_POD;
+		if (is_own_revision(r, key))
 			own = COUNTS_REVISION;
 	}
 	return own;
 }
 
 /* mismatchLabelKeys: pods with the same values are not selected. */
-static enum own_pods exclude_by_keys(const struct yaml_node *keys, const struct label *labels,
-                                     enum own_pods own)
+static bool excludes_own_pods(const struct yaml_node *keys, const struct pod_rules *r)
 {
-	YAML_EACH(k, keys) {
-		const char *key = yaml_text(k);
-
-		if (key && (label_value(labels, key) || !strcmp(key, REVISION_LABEL)))
-			return COUNTS_NO_POD;
-	}
-	return own;
+	YAML_EACH(k, keys)
+		if (yaml_text(k) && (label_value(r->labels, k->text) || is_own_revision(r, k->text)))
+			return true;
+	return false;
 }
 
 /* Adds what matchLabelKeys requires of other pods to a selector. */
@@ -75,50 +82,42 @@ static uint32_t read_number(const struct yaml_node *node, uint32_t otherwise)
 	return !text || !n ? otherwise : n < MOST_SKEW ? (uint32_t)n : MOST_SKEW;
 }
 
-/* Returns whether it is a whole number below 1, which Kubernetes refuses. */
-static bool is_too_small(const struct yaml_node *node)
-{
-	const char *text = yaml_text(node);
-	char *end;
-
-	return text && *text && strtol(text, &end, 10) < 1 && !*end;
-}
-
 static struct src_pos pos_of(const struct yaml_node *node)
 {
 	return node ? node->pos : (struct src_pos){0};
 }
 
+static void add_constraint(struct arena *a, const struct yaml_node *item, struct pod_rules *ret)
+{
+	const char *key = yaml_text(yaml_get(item, "topologyKey"));
+	const struct yaml_node *mode = yaml_get(item, "whenUnsatisfiable");
+	const struct yaml_node *skew = yaml_get(item, "maxSkew");
+	const struct yaml_node *keys = yaml_get(item, "matchLabelKeys");
+	struct domain_rule c = {
+		.kind = RULE_SPREAD, .key = key ? key : "", .max_skew = read_number(skew, 1),
+		.min_domains = read_number(yaml_get(item, "minDomains"), 0),
+		.required = key && !yaml_is(mode, "ScheduleAnyway"),
+		.ignores_affinity = yaml_is(yaml_get(item, "nodeAffinityPolicy"), "Ignore"),
+		.honors_taints = yaml_is(yaml_get(item, "nodeTaintsPolicy"), "Honor"),
+		.selector = read_selector(a, yaml_get(item, "labelSelector")),
+		.pos = item->pos, .mode_pos = pos_of(mode), .skew_pos = pos_of(skew), .written = item,
+	};
+
+	if (selector_matches(&c.selector, ret->labels)) {
+		c.own = narrow_by_keys(keys, ret);
+		c.selector = with_own_values(a, keys, ret->labels, c.selector);
+	}
+	/* unlike affinity, a constraint with an empty selector counts no pod */
+	if (c.own == COUNTS_ALL_PODS && !c.selector.first)
+		c.own = COUNTS_NO_POD;
+	add_domain_rule(a, c, ret);
+}
+
 void read_spread_constraints(struct arena *a, const struct yaml_node *list, struct pod_rules *ret)
 {
 	YAML_EACH(item, list)
-		if (item->kind == YAML_MAPPING) {
-			const char *key = yaml_text(yaml_get(item, "topologyKey"));
-			const struct yaml_node *mode = yaml_get(item, "whenUnsatisfiable");
-			const struct yaml_node *skew = yaml_get(item, "maxSkew");
-			struct domain_rule c = {
-				.kind = RULE_SPREAD, .key = key ? key : "", .max_skew = read_number(skew, 1),
-				.min_domains = read_number(yaml_get(item, "minDomains"), 0),
-				.required = key && !yaml_is(mode, "ScheduleAnyway"),
-				.ignores_affinity = yaml_is(yaml_get(item, "nodeAffinityPolicy"), "Ignore"),
-				.honors_taints = yaml_is(yaml_get(item, "nodeTaintsPolicy"), "Honor"),
-				.selector = read_selector(a, yaml_get(item, "labelSelector")),
-				.pos = item->pos, .mode_pos = pos_of(mode), .skew_pos = pos_of(skew),
-			};
-
-			if (is_too_small(skew))
-				c.too_small = skew;
-			else if (is_too_small(yaml_get(item, "minDomains")))
-				c.too_small = yaml_get(item, "minDomains");
-			if (yaml_text(mode) && !yaml_is(mode, "ScheduleAnyway") &&
-			    !yaml_is(mode, "DoNotSchedule"))
-				c.unknown_mode = mode->text;
-			if (selector_matches(&c.selector, ret->labels)) {
-				c.own = narrow_by_keys(yaml_get(item, "matchLabelKeys"), COUNTS_ALL_PODS);
-				c.selector = with_own_values(a, yaml_get(item, "matchLabelKeys"), ret->labels, c.selector);
-			}
-			add_domain_rule(a, c, ret);
-		}
+		if (item->kind == YAML_MAPPING)
+			add_constraint(a, item, ret);
 }
 
 /* ---- affinity to pods ---- */
@@ -149,11 +148,19 @@ static bool lists_only(const struct yaml_node *list, const char *text)
 	return true;
 }
 
+void count_own_pods(struct arena *a, const struct pod_rules *r, struct domain_rule *term)
+{
+	const struct yaml_node *keys = yaml_get(term->written, "matchLabelKeys");
+
+	if (!excludes_own_pods(yaml_get(term->written, "mismatchLabelKeys"), r))
+		term->own = narrow_by_keys(keys, r);
+	term->selector = with_own_values(a, keys, r->labels, term->selector);
+}
+
 static void add_term(struct arena *a, const struct yaml_node *term, bool required, bool apart,
                      struct pod_rules *ret)
 {
 	const char *key = yaml_text(yaml_get(term, "topologyKey"));
-	const struct yaml_node *match = yaml_get(term, "matchLabelKeys");
 	const struct yaml_node *mismatch = yaml_get(term, "mismatchLabelKeys");
 	struct domain_rule t = {
 		.kind = apart ? RULE_APART : RULE_TOGETHER, .key = key ? key : "",
@@ -161,18 +168,15 @@ static void add_term(struct arena *a, const struct yaml_node *term, bool require
 		.namespaces = yaml_get(term, "namespaces"),
 		.namespace_selector = read_selector(a, yaml_get(term, "namespaceSelector")),
 		.selector = read_selector(a, yaml_get(term, "labelSelector")),
-		.pos = term->pos,
+		.pos = term->pos, .written = term,
 	};
 	bool own_labels = selector_matches(&t.selector, ret->labels);
 
 	t.other_namespaces = !t.namespace_selector.missing || !lists_only(t.namespaces, ret->space);
-	if (own_labels && term_selects_namespace(&t, ret->space, ret->space)) {
-		t.own = narrow_by_keys(match, COUNTS_ALL_PODS);
-		t.own = exclude_by_keys(mismatch, ret->labels, t.own);
-		t.selector = with_own_values(a, match, ret->labels, t.selector);
-	} else {
+	if (own_labels && term_selects_namespace(&t, ret->space, ret->space))
+		count_own_pods(a, ret, &t);
+	else
 		t.wrong_namespace = own_labels && t.namespace_selector.missing && !mismatch;
-	}
 	add_domain_rule(a, t, ret);
 }
 
@@ -225,7 +229,9 @@ void read_tolerations(struct arena *a, const struct yaml_node *list, struct pod_
 		struct toleration t = {
 			.key = yaml_text(yaml_get(item, "key")), .value = value ? value : "",
 			.effect = yaml_text(yaml_get(item, "effect")),
-			.exists = yaml_is(yaml_get(item, "operator"), "Exists"), .next = ret->tolerations,
+			.exists = yaml_is(yaml_get(item, "operator"), "Exists"),
+			.expires = yaml_text(yaml_get(item, "tolerationSeconds")) != NULL,
+			.pos = item->pos, .next = ret->tolerations,
 		};
 
 		t.key = t.key && *t.key ? t.key : NULL;
@@ -242,14 +248,34 @@ void read_pod_rules(struct arena *a, const struct yaml_node *spec, struct pod_ru
 	read_spread_constraints(a, yaml_get(spec, "topologySpreadConstraints"), ret);
 }
 
-bool node_is_selected(const struct pod_rules *r, const struct cluster_node *node)
+bool rule_is_enforced(const struct pod_rules *r, const struct domain_rule *rule)
+{
+	return rule->required && !(r->node_name && rule->written);
+}
+
+static bool matches_any_term(const struct node_term *terms, const struct cluster_node *node)
 {
 	const struct label name = {"metadata.name", node->name, NULL};
-	bool matches = !r->has_node_terms;
 
-	for (const struct node_term *t = r->node_terms; t && !matches; t = t->next)
-		matches = selector_matches(&t->labels, node->labels) && selector_matches(&t->fields, &name);
-	return matches && selector_matches(&r->node_selector, node->labels);
+	for (const struct node_term *t = terms; t; t = t->next)
+		if (selector_matches(&t->labels, node->labels) && selector_matches(&t->fields, &name))
+			return true;
+	return false;
+}
+
+bool node_is_selected(const struct pod_rules *r, const struct cluster_node *node)
+{
+	return (!r->node_name || !strcmp(r->node_name, node->name)) &&
+	       (!r->has_node_terms || matches_any_term(r->node_terms, node)) &&
+	       selector_matches(&r->node_selector, node->labels);
+}
+
+const char *class_without_disks(const struct pod_rules *r, const struct cluster_node *node)
+{
+	for (const struct disk_topology *t = r->disk_topologies; t; t = t->next)
+		if (!matches_any_term(t->terms, node))
+			return t->class;
+	return NULL;
 }
 
 static bool tolerates(const struct toleration *t, const struct taint *taint)
@@ -266,7 +292,8 @@ bool taints_are_tolerated(const struct pod_rules *r, const struct cluster_node *
 	for (const struct taint *taint = node->taints; taint; taint = taint->next) {
 		const struct toleration *t = r->tolerations;
 
-		if (taint->effect == EFFECT_PREFER_NO_SCHEDULE)
+		if (taint->effect == EFFECT_PREFER_NO_SCHEDULE ||
+		    (taint->effect == EFFECT_NO_SCHEDULE && r->node_name))
 			continue;
 		while (t && !tolerates(t, taint))
 			t = t->next;
@@ -274,6 +301,16 @@ bool taints_are_tolerated(const struct pod_rules *r, const struct cluster_node *
 			return false;
 	}
 	return true;
+}
+
+const struct toleration *toleration_of_failure(const struct pod_rules *r, enum taint_effect effect)
+{
+	const struct taint failed = {"node.kubernetes.io/unreachable", "", effect, NULL};
+
+	for (const struct toleration *t = r->tolerations; t; t = t->next)
+		if (tolerates(t, &failed) && !(t->expires && effect == EFFECT_NO_EXECUTE))
+			return t;
+	return NULL;
 }
 
 bool node_is_large_enough(const struct pod_rules *r, const struct cluster_node *node)

@@ -27,12 +27,11 @@ struct domain_rule {
 	uint32_t others;          /* pods of other workloads that it counts */
 	struct selector selector;
 	struct src_pos pos;
+	const struct yaml_node *written; /* NULL: an operator, a port or a disk implies the rule */
 	struct domain_rule *next;
 
 	/* of a spread constraint */
 	uint32_t max_skew, min_domains;
-	const char *unknown_mode; /* of whenUnsatisfiable; or NULL */
-	const struct yaml_node *too_small; /* maxSkew or minDomains, if it is less than 1; or NULL */
 	bool ignores_affinity;    /* nodeAffinityPolicy: Ignore */
 	bool honors_taints;       /* nodeTaintsPolicy: Honor */
 	struct src_pos mode_pos, skew_pos; /* mode: whenUnsatisfiable; line 0: not set */
@@ -47,6 +46,8 @@ struct domain_rule {
 struct toleration {
 	const char *key, *value, *effect; /* NULL: any */
 	bool exists;
+	bool expires;                     /* it has tolerationSeconds */
+	struct src_pos pos;
 	const struct toleration *next;
 };
 
@@ -56,9 +57,23 @@ struct node_term {
 	struct node_term *next;
 };
 
+/* The allowedTopologies of a StorageClass. */
+struct disk_topology {
+	const char *class;
+	struct node_term *terms; /* any of them must match */
+	struct disk_topology *next;
+};
+
+#define DEPLOYMENT_REVISION "pod-template-hash"
+#define ROLLOUT_REVISION "rollouts-pod-template-hash"
+#define STATEFUL_REVISION "controller-revision-hash"
+
 struct pod_rules {
 	const struct label *labels; /* of the pods */
 	const char *space;          /* their namespace */
+	const char *revision_label; /* that their controller adds, or NULL */
+	const char *node_name;      /* their node, without regard to written rules; or NULL */
+	struct disk_topology *disk_topologies; /* exclude nodes, which still count for other rules */
 	struct selector node_selector;
 	bool has_node_terms;        /* any of them must match */
 	struct node_term *node_terms;
@@ -67,7 +82,7 @@ struct pod_rules {
 	const struct quantity *requests; /* a node with less is too small; NULL: not known */
 };
 
-/* Reads the rules of a pod specification. `ret` has its labels and namespace. */
+/* Reads the rules of a pod specification. `ret` has its labels, namespace and revision. */
 void read_pod_rules(struct arena *a, const struct yaml_node *spec, struct pod_rules *ret);
 /* Adds a copy of a rule before others of its kind. */
 void add_domain_rule(struct arena *a, struct domain_rule rule, struct pod_rules *ret);
@@ -82,19 +97,32 @@ void read_pod_affinity(struct arena *a, const struct yaml_node *affinity, bool a
 /* Adds the terms of a nodeAffinity. */
 void read_node_affinity(struct arena *a, const struct yaml_node *affinity, struct pod_rules *ret);
 
+/* Lets a term of pod affinity count the pods of its own workload, whose labels it selects. */
+void count_own_pods(struct arena *a, const struct pod_rules *r, struct domain_rule *term);
+
 /* Whether a list has a text. */
 bool has_item(const struct yaml_node *list, const char *text);
 /* Whether a term of a pod in the namespace `own` selects pods in another one. */
 bool term_selects_namespace(const struct domain_rule *t, const char *own, const char *space);
-/* Whether the node passes nodeSelector and nodeAffinity. */
+/* Whether the scheduler enforces a rule for these pods. */
+bool rule_is_enforced(const struct pod_rules *r, const struct domain_rule *rule);
+/* Whether the node passes nodeName, nodeSelector and nodeAffinity. */
 bool node_is_selected(const struct pod_rules *r, const struct cluster_node *node);
+/* The first StorageClass that can't make a disk for the node, or NULL. */
+const char *class_without_disks(const struct pod_rules *r, const struct cluster_node *node);
+/*
+ * The toleration for the taint of a failed node with this effect, or NULL. One that expires doesn't
+ * count.
+ */
+const struct toleration *toleration_of_failure(const struct pod_rules *r, enum taint_effect effect);
 /* Whether the node could have room for a pod if it were empty. */
 bool node_is_large_enough(const struct pod_rules *r, const struct cluster_node *node);
 /* Whether the pods tolerate the taints that keep pods from the node. */
 bool taints_are_tolerated(const struct pod_rules *r, const struct cluster_node *node);
 static inline bool node_is_open(const struct pod_rules *r, const struct cluster_node *node)
 {
-	return node_is_selected(r, node) && taints_are_tolerated(r, node);
+	return node_is_selected(r, node) && taints_are_tolerated(r, node) &&
+	       !class_without_disks(r, node);
 }
 
 #endif

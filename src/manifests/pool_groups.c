@@ -53,7 +53,8 @@ void find_pool_groups(struct manifests *m)
 	}
 	VEC_EACH(w, &m->workloads)
 		if (w->group)
-			w->group->needs = w->need == NEEDS_MAJORITY ? w->group->replicas / 2 + 1 : 1;
+			w->group->needs = w->group->drain_needs =
+				pods_needed(m, w, w->group->replicas, FAILURE_OF_NOTHING);
 }
 
 /* ---- the worst placement of all ---- */
@@ -178,31 +179,44 @@ static bool survives_apart(const struct group_check *c)
 /* The same constraint for each pool, which counts the pods of all. */
 static const char *find_common_constraint(const struct group_check *c)
 {
-	bool zone = c->level == FAILURE_OF_ZONE;
+	const struct pool_group *group = c->group;
+	struct pod_rules rules = group->first->rules;
+	uint32_t all_domains = choose_min_domains(c->m, &rules, group->replicas, c->level);
 	struct domain_rule s = {
-		.kind = RULE_SPREAD, .key = zone ? ZONE_LABEL : HOST_LABEL, .max_skew = 1,
-		.required = true, .own = COUNTS_ALL_PODS,
+		.kind = RULE_SPREAD, .key = key_of_level(c->level), .max_skew = 1,
+		.required = true, .own = COUNTS_ALL_PODS, .min_domains = group->needs > 1 ? all_domains : 0,
 	};
-	struct pod_rules rules = c->group->first->rules;
 	struct arena *a = &c->m->arena;
+	const char *replaces = "";
 
 	rules.domain_rules = &s;
-	for (; !survives_like_one(c, &rules); s.min_domains = (uint32_t)count_domains(c))
-		if (s.min_domains)
+	for (; !survives_like_one(c, &rules); s.min_domains = all_domains)
+		if (s.min_domains == all_domains)
 			return NULL;
+	for (const struct workload *w = group->first; w && !*replaces; w = w->next_pool)
+		replaces = replacement_text(w, s.key);
 	return arena_printf(a, "add a topologySpreadConstraint for %s to each of them with "
-	                    "whenUnsatisfiable: DoNotSchedule, maxSkew: 1%s and %s; any %s may then fail",
+	                    "whenUnsatisfiable: DoNotSchedule, maxSkew: 1%s and %s%s",
 	                    s.key, s.min_domains ? arena_printf(a, ", minDomains: %u", s.min_domains) : "",
-	                    selector_text(&c->group->selector, a), zone ? "zone" : "node");
+	                    selector_text(&group->selector, a), replaces);
+}
+
+static const char *find_change(const struct group_check *c)
+{
+	if (c->level == FAILURE_OF_ZONE && are_bound(c))
+		return survives_apart(c) ? "let each of them run in another zone" : NULL;
+	return all_have_same_nodes(c) ? find_common_constraint(c) : NULL;
 }
 
 static const char *find_advice(const struct group_check *c)
 {
-	static const char apart[] = "let each of them run in another zone; any zone may then fail";
+	const struct workload *first = c->group->first;
+	const char *change = find_change(c);
 
-	if (c->level == FAILURE_OF_ZONE && are_bound(c))
-		return survives_apart(c) ? apart : NULL;
-	return all_have_same_nodes(c) ? find_common_constraint(c) : NULL;
+	if (!change)
+		return explain_too_few_domains(c->m, first, c->group->replicas, c->level);
+	return arena_printf(&c->m->arena, "%s%s", change,
+	                    promise_text(c->m, first, c->group->replicas, c->level));
 }
 
 /* ---- findings ---- */
@@ -233,9 +247,9 @@ static void report_group(struct group_check *c)
 	sb_add_names(&pools, names, n < MOST_POOLS_NAMED ? n : MOST_POOLS_NAMED, n);
 	d = add_manifest_finding(c->m, last, "FL601", SEVERITY_ERROR, last->replicas_pos,
 	                         "%s may together have up to %u of their %u pods %s %s; if %s fails, %u %s "
-	                         "left, and '%s' needs %u", sb_text(&pools), most, c->group->replicas,
+	                         "left, and '%s' needs %u%s", sb_text(&pools), most, c->group->replicas,
 	                         zone ? "in" : "on", domain, domain, left, is_or_are(left), c->group->name,
-	                         c->group->needs);
+	                         c->group->needs, reason_of_need(&c->m->arena, last));
 	diag_identity(c->m->files.at[last->result.file].diags, d,
 	              "the pools of '%s' may not survive the failure of a %s", c->group->name,
 	              zone ? "zone" : "node");
@@ -259,18 +273,18 @@ static enum failure_level find_group_level(const struct manifests *m,
 	return is_set ? level : find_required_level(m, NULL, group->replicas);
 }
 
-/* A system that is set for a pool decides how many pods all pools need together. */
-static void apply_set_systems(const struct manifests *m, struct pool_group *group)
+/* The strictest pool decides how many pods all pools need together. */
+static uint32_t needed_of_group(const struct manifests *m, const struct pool_group *group,
+                                enum failure_level level)
 {
-	uint32_t most = 0, needs;
+	uint32_t most = 0;
 
 	for (const struct workload *w = group->first; w; w = w->next_pool) {
-		if (!w->system_is_set || !m->set.members_needed ||
-		    !m->set.members_needed(w->result.system, group->replicas, &needs))
-			needs = group->needs;
+		uint32_t needs = pods_needed(m, w, group->replicas, level);
+
 		most = needs > most ? needs : most;
 	}
-	group->needs = most;
+	return most;
 }
 
 void check_pool_groups(struct manifests *m)
@@ -281,8 +295,9 @@ void check_pool_groups(struct manifests *m)
 
 		if (!w->group || w->group->first != w)
 			continue;
-		apply_set_systems(m, w->group);
 		c.level = find_group_level(m, w->group);
+		w->group->needs = needed_of_group(m, w->group, c.level);
+		w->group->drain_needs = needed_of_group(m, w->group, FAILURE_OF_NOTHING);
 		if (c.level == FAILURE_OF_NOTHING)
 			continue;
 		add_pools(&c);

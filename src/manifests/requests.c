@@ -84,8 +84,8 @@ const struct quantity *read_amounts(struct amount_reader *r, const struct yaml_n
 	return all;
 }
 
-static const struct quantity *add_missing(struct arena *a, const struct quantity *all,
-                                          const struct quantity *more)
+const struct quantity *add_missing_amounts(struct arena *a, const struct quantity *all,
+                                           const struct quantity *more)
 {
 	for (; more; more = more->next)
 		if (!has_amount(all, more->resource))
@@ -105,19 +105,21 @@ static const struct quantity *combine(struct arena *a, const struct quantity *x,
 
 		all = add_amount(a, i->resource, n < MOST_AMOUNT ? n : MOST_AMOUNT, all);
 	}
-	return add_missing(a, all, y);
+	return add_missing_amounts(a, all, y);
 }
 
 /* ---- pods ---- */
 
-/* A missing request is the limit. */
+/* A missing request is the limit, or else the default. */
 static const struct quantity *read_requests(struct amount_reader *r,
                                             const struct yaml_node *container)
 {
 	const struct yaml_node *resources = yaml_get(container, "resources");
 	const struct quantity *requests = read_amounts(r, yaml_get(resources, "requests"));
+	const struct quantity *limits = read_amounts(r, yaml_get(resources, "limits"));
 
-	return add_missing(r->arena, requests, read_amounts(r, yaml_get(resources, "limits")));
+	requests = add_missing_amounts(r->arena, requests, limits);
+	return add_missing_amounts(r->arena, requests, r->defaults);
 }
 
 /*
@@ -149,8 +151,8 @@ static const struct quantity *read_own_requests(struct amount_reader *r,
 	const struct yaml_node *own = yaml_get(spec, "resources");
 	const struct quantity *all = read_amounts(r, yaml_get(own, "requests"));
 
-	all = add_missing(r->arena, all, sum);
-	return add_missing(r->arena, all, read_amounts(r, yaml_get(own, "limits")));
+	all = add_missing_amounts(r->arena, all, sum);
+	return add_missing_amounts(r->arena, all, read_amounts(r, yaml_get(own, "limits")));
 }
 
 const struct quantity *read_pod_requests(struct amount_reader *r, const struct yaml_node *spec)
@@ -160,5 +162,6 @@ const struct quantity *read_pod_requests(struct amount_reader *r, const struct y
 	YAML_EACH(c, yaml_get(spec, "containers"))
 		all = combine(r->arena, read_requests(r, c), all, false);
 	all = read_own_requests(r, spec, read_init_requests(r, spec, all));
+	all = add_missing_amounts(r->arena, all, r->defaults); /* an operator adds the container */
 	return combine(r->arena, all, read_amounts(r, yaml_get(spec, "overhead")), false);
 }

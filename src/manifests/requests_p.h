@@ -27,9 +27,13 @@ struct amount_reader {
 	struct diag_list *diags;
 	enum severity severity; /* of these messages */
 	bool failed;
+	const struct quantity *defaults; /* for containers without a request or a limit; or NULL */
 };
 /* Reads a mapping of quantities. */
 const struct quantity *read_amounts(struct amount_reader *r, const struct yaml_node *mapping);
+/* Adds the amounts of resources that `all` lacks. */
+const struct quantity *add_missing_amounts(struct arena *a, const struct quantity *all,
+                                           const struct quantity *more);
 /* What a pod with this specification requests, as the scheduler counts it. */
 const struct quantity *read_pod_requests(struct amount_reader *r, const struct yaml_node *spec);
 

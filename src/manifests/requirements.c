@@ -4,7 +4,7 @@
 #include "base/glob.h"
 #include "manifests/workloads_p.h"
 
-static void apply_workload_settings(const struct manifests *m, struct workload *w)
+void apply_workload_settings(const struct manifests *m, struct workload *w)
 {
 	const workload_setting_list *all = m->set.files ? m->set.files[w->result.file].workloads : NULL;
 	CLEANUP(sb_release) struct strbuf name = {0};
@@ -35,9 +35,7 @@ enum failure_level find_required_level(const struct manifests *m, const char *su
 		return FAILURE_OF_ZONE;
 	if (set && (!strcmp(set, "node") || !strcmp(set, "host")))
 		return FAILURE_OF_HOST;
-	return m->cluster->nlabeled >= 3    ? FAILURE_OF_ZONE :
-	       m->cluster->nodes.len >= 3 ? FAILURE_OF_HOST :
-	                                    FAILURE_OF_NOTHING;
+	return m->cluster->nlabeled >= 3 ? FAILURE_OF_ZONE : FAILURE_OF_HOST;
 }
 
 /* Sets how many pods a workload with an arbiter needs. */
@@ -68,33 +66,121 @@ static bool divides_data(const char *system)
 	                 "scylladb", "seaweedfs", "tikv", "valkey-cluster", "yugabytedb");
 }
 
+/* ---- copies of data ---- */
+
+static bool has_divided_data(const struct workload *w)
+{
+	if (w->data.quorum)
+		return true;
+	return w->system_is_set ? divides_data(w->result.system) && !w->is_ceph_pool :
+	                          w->need == NEEDS_DATA;
+}
+
+/* Keeps what a resource says about copies, unless another system is set. */
+static void choose_copies(struct workload *w)
+{
+	if (w->system_is_set && !is_any_of(w->data.system, w->result.system))
+		w->data = (struct data_copies){0};
+	if (!w->data.quorum && is_any_of(w->result.system, "cockroachdb", "tikv", "rabbitmq-quorum",
+	                                 "redpanda", "yugabytedb"))
+		w->data = (struct data_copies){.system = w->result.system, .copies = 3, .quorum = 2};
+}
+
+bool has_no_spare_copy(const struct workload *w)
+{
+	return w->data.copies && w->data.quorum >= w->data.copies;
+}
+
+/* Whether any pods that fail together can have copies of the same data. */
+static bool can_be_any_pods(const struct data_copies *data, uint32_t replicas,
+                            enum failure_level level)
+{
+	return level != FAILURE_OF_ZONE || data->ignores_zones || data->copies >= replicas;
+}
+
+bool needs_only_pods(const struct workload *w, uint32_t replicas, enum failure_level level)
+{
+	return !has_divided_data(w) || (w->data.copies && can_be_any_pods(&w->data, replicas, level));
+}
+
+static uint32_t smaller(uint32_t a, uint32_t b)
+{
+	return a < b ? a : b;
+}
+
+static uint32_t larger(uint32_t a, uint32_t b)
+{
+	return a > b ? a : b;
+}
+
+/*
+ * A system that spreads copies over zones can lose all pods of one, if it has pods in enough zones.
+ * Three zones are used if none has half of the pods. An even spread is never asked to be better.
+ */
+static uint32_t needed_for_copies(const struct data_copies *data, uint32_t replicas,
+                                  enum failure_level level, uint32_t zones)
+{
+	uint32_t quorum = smaller(data->quorum, replicas);
+
+	if (!data->copies)
+		return quorum;
+	uint32_t copies = smaller(data->copies, replicas), spare = copies - smaller(quorum, copies);
+	if (can_be_any_pods(data, replicas, level) || (uint64_t)zones * spare < copies)
+		return replicas - spare;
+	if (2 * spare >= copies) /* two zones are enough */
+		return quorum;
+	uint32_t left_if_even = replicas - (replicas + zones - 1) / zones;
+	return larger(quorum, smaller(replicas / 2 + 1, left_if_even));
+}
+
+/* ---- all requirements ---- */
+
+/* Returns false if a system is set that doesn't exist. */
+static bool needed_by_system(const struct manifests *m, const struct workload *w, uint32_t replicas,
+                             uint32_t *ret)
+{
+	if (w->system_is_set)
+		return m->set.members_needed && m->set.members_needed(w->result.system, replicas, ret);
+	if (w->is_ceph_pool)
+		*ret = w->pool_needs;
+	else
+		*ret = w->need == NEEDS_MAJORITY ? replicas / 2 + 1 : 1;
+	return true;
+}
+
+uint32_t pods_needed(const struct manifests *m, const struct workload *w, uint32_t replicas,
+                     enum failure_level level)
+{
+	uint32_t needs = 1;
+
+	if (!w->data.quorum || !w->system_is_set)
+		needed_by_system(m, w, replicas, &needs);
+	if (!w->data.quorum)
+		return needs;
+	return larger(needs, needed_for_copies(&w->data, replicas, level, m->cluster->nlabeled));
+}
+
 void find_requirements(struct manifests *m, struct workload *w)
 {
-	apply_workload_settings(m, w);
-	w->required = w->group ? FAILURE_OF_NOTHING :
-	                         find_required_level(m, w->survive, w->result.replicas);
 	uint32_t replicas = w->result.replicas, needs;
-	if (w->result.system && !strcmp(w->result.system, JETSTREAM_SYSTEM) &&
-	    is_jetstream_configured(m, w))
+
+	apply_workload_settings(m, w);
+	choose_copies(w);
+	if (is_any_of(w->result.system, JETSTREAM_SYSTEM) && is_jetstream_configured(m, w))
 		w->need = NEEDS_MAJORITY;
-	/* these have three copies by default: each pod has all data */
-	bool are_copies = replicas == 3 && is_any_of(w->result.system, "cockroachdb", "tikv",
-	                                             "rabbitmq-quorum", "redpanda", "yugabytedb");
-	if (w->need == NEEDS_DATA && are_copies)
-		w->need = NEEDS_MAJORITY;
-	w->has_parts = !w->system_is_set ? w->need == NEEDS_DATA :
-	               divides_data(w->result.system) && !are_copies && !w->is_ceph_pool;
-	w->result.needs = w->drain_needs = w->need == NEEDS_MAJORITY ? replicas / 2 + 1 : 1;
+	uint32_t together = w->group ? w->group->replicas : replicas;
+	enum failure_level level = find_required_level(m, w->survive, together);
+	w->required = w->group ? FAILURE_OF_NOTHING : level;
+	w->has_parts = !needs_only_pods(w, together, level);
+	w->result.needs = pods_needed(m, w, replicas, level);
+	w->drain_needs = w->data.quorum ? pods_needed(m, w, replicas, FAILURE_OF_NOTHING) :
+	                                  w->result.needs;
 	if (!w->system_is_set) {
-		if (w->is_ceph_pool)
-			w->result.needs = w->drain_needs = w->pool_needs;
 		if (w->arbiter)
 			count_arbiter_votes(m, w);
 		return;
 	}
 	w->need = NEEDS_ONE;
-	if (m->set.members_needed && m->set.members_needed(w->result.system, replicas, &needs))
-		w->result.needs = w->drain_needs = needs;
-	else
+	if (!needed_by_system(m, w, replicas, &needs))
 		report_unknown_system(m, w);
 }

@@ -15,7 +15,8 @@ bool has_host_ports(const struct yaml_node *pod_spec)
 
 	YAML_EACH(c, yaml_get(pod_spec, "containers")) {
 		YAML_EACH(p, yaml_get(c, "ports"))
-			if (on_host || yaml_get(p, "hostPort"))
+			if (on_host || (yaml_text(yaml_get(p, "hostPort")) &&
+			                !yaml_is(yaml_get(p, "hostPort"), "0")))
 				return true;
 	}
 	return false;
@@ -23,38 +24,33 @@ bool has_host_ports(const struct yaml_node *pod_spec)
 
 /* ---- kinds of Kubernetes itself ---- */
 
-/* A number or a percentage of the replicas. */
-static uint32_t read_share(const struct yaml_node *node, const char *otherwise, uint32_t replicas,
-                           bool round_up)
+static const char *text_or(const struct yaml_node *node, const char *otherwise)
 {
-	const char *text = yaml_text(node) ? node->text : otherwise;
-	uint64_t n = strtoul(text, NULL, 10);
-
-	n = n < MOST_REPLICAS ? n : MOST_REPLICAS;
-	if (strchr(text, '%'))
-		n = (n * replicas + (round_up ? 99 : 0)) / 100;
-	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+	return yaml_text(node) ? node->text : otherwise;
 }
 
-/* A rolling update has at most `surge` pods more, and `unavailable` fewer, than replicas. */
-static void read_rolling_update(const struct resource *r, struct workload *w)
+static struct update_strategy read_update_strategy(const struct resource *r)
 {
 	const struct yaml_node *strategy = yaml_get(r->spec, "strategy");
 	const struct yaml_node *canary = yaml_get(strategy, "canary"); /* of an Argo Rollout */
 	const struct yaml_node *rolling = canary ? canary : yaml_get(strategy, "rollingUpdate");
-	uint32_t replicas = w->result.replicas;
 
-	if (yaml_is(yaml_get(strategy, "type"), "Recreate"))
-		return;
-	if (yaml_get(strategy, "blueGreen")) { /* starts all new pods before it stops the old ones */
-		w->surge = replicas;
-		return;
-	}
-	w->surge = read_share(yaml_get(rolling, "maxSurge"), "25%", replicas, true);
-	w->unavailable = read_share(yaml_get(rolling, "maxUnavailable"), "25%", replicas, false);
-	w->unavailable = w->unavailable < replicas ? w->unavailable : replicas;
-	if (!w->surge && !w->unavailable)
-		w->unavailable = 1;
+	if (!strcmp(r->kind, "StatefulSet") || yaml_is(yaml_get(strategy, "type"), "Recreate"))
+		return (struct update_strategy){0};
+	if (yaml_get(strategy, "blueGreen"))
+		return (struct update_strategy){.surge = "100%", .unavailable = "0", .keeps_old_pods = true};
+	return (struct update_strategy){
+		.surge = text_or(yaml_get(rolling, "maxSurge"), "25%"),
+		.unavailable = text_or(yaml_get(rolling, "maxUnavailable"), "25%"),
+		.path = canary ? "strategy.canary" : "strategy.rollingUpdate",
+	};
+}
+
+static const char *revision_label_of(const char *kind)
+{
+	return !strcmp(kind, "StatefulSet") ? STATEFUL_REVISION :
+	       !strcmp(kind, "Rollout")     ? ROLLOUT_REVISION :
+	                                      DEPLOYMENT_REVISION;
 }
 
 /* In a file that the user named, resources are read if they have their required fields. */
@@ -77,25 +73,42 @@ static bool is_complete(const struct yaml_node *template)
 	return containers && containers->first && yaml_path(template, "metadata.labels");
 }
 
+/* Returns whether a resource is only a part of a workload, and says so. */
+static bool skip_partial_workload(const struct resource *r)
+{
+	const struct yaml_node *template = yaml_get(r->spec, "template");
+	/* in these versions, a missing selector is that of the labels in the template */
+	bool old = !strcmp(r->group, "extensions") || !strcmp(r->version, "apps/v1beta1");
+	bool needs_selector = !old && !(is_complete(template) && yaml_get(r->spec, "replicas"));
+
+	if (is_skipped_patch(r) || (is_listed_patch(r) && !is_complete(template)))
+		vec_push(&r->m->unchecked, *r);
+	else if (!template && yaml_get(r->spec, "workloadRef"))
+		report_skipped(r, "its pods are those of its workloadRef",
+		               "to check it, copy the pod template into the Rollout");
+	else if (!template)
+		report_patch(r, "without 'template', it counts as a patch");
+	else if (!yaml_get(r->spec, "selector") && needs_selector)
+		report_patch(r, "without 'selector', it counts as a patch");
+	else
+		return false;
+	return true;
+}
+
 static void read_pod_template(const struct resource *r)
 {
 	const struct yaml_node *template = yaml_get(r->spec, "template");
 	const struct yaml_node *selector = yaml_get(r->spec, "selector");
+	const char *node_name = yaml_text(yaml_path(template, "spec.nodeName"));
 	struct manifests *m = r->m;
 
 	check_workload_keys(r, yaml_get(template, "spec"));
-	/* in these versions, a missing selector is that of the labels in the template */
-	bool old = !strcmp(r->group, "extensions") || !strcmp(r->version, "apps/v1beta1");
-	/* a patch for Kustomize, or an Argo Rollout for a Deployment that is read itself */
-	if (!template || (is_listed_patch(r) && !is_complete(template)) ||
-	    (!selector && !old && !(is_complete(template) && yaml_get(r->spec, "replicas"))))
+	if (skip_partial_workload(r))
 		return;
-	if (is_skipped_patch(r)) {
-		vec_push(&r->m->unchecked, *r);
-		return;
-	}
 	struct workload *w = add_workload(r, r->name, yaml_get(r->spec, "replicas"), 1);
 
+	w->rules.revision_label = revision_label_of(r->kind);
+	w->rules.node_name = node_name && *node_name ? node_name : NULL;
 	w->rules.labels = read_labels(&m->arena, yaml_path(template, "metadata.labels"), NULL);
 	w->selector = selector ? read_selector(&m->arena, selector) :
 		read_label_selector(&m->arena, yaml_path(template, "metadata.labels"));
@@ -112,8 +125,10 @@ static void read_pod_template(const struct resource *r)
 	find_system_by_image(w, yaml_get(template, "spec"));
 	read_annotations(r, yaml_get(template, "metadata"), w);
 	read_annotations(r, yaml_get(r->node, "metadata"), w);
-	if (strcmp(r->kind, "StatefulSet") != 0)
-		read_rolling_update(r, w);
+	read_erasure_sets(&m->arena, yaml_get(template, "spec"), w);
+	w->update = read_update_strategy(r);
+	w->starts_in_order = !strcmp(r->kind, "StatefulSet") &&
+	                     !yaml_is(yaml_get(r->spec, "podManagementPolicy"), "Parallel");
 }
 
 void read_daemon_set(const struct resource *r)
@@ -123,7 +138,7 @@ void read_daemon_set(const struct resource *r)
 	struct daemon_set d = {
 		.name = r->name,
 		.rules = {.labels = read_labels(a, yaml_path(template, "metadata.labels"), NULL), .space = r->space},
-		.file = r->file,
+		.requested_in = spec, .names_no_space = r->names_no_space, .file = r->file,
 	};
 
 	if (is_skipped_patch(r) || (is_listed_patch(r) && !is_complete(template)))
@@ -156,10 +171,12 @@ static void read_budget(const struct resource *r)
 	};
 
 	check_keys(r, r->spec, keys);
-	if (!yaml_get(r->spec, "selector")) /* a patch for Kustomize */
-		return;
 	if (is_skipped_patch(r)) {
 		vec_push(&r->m->unchecked, *r);
+		return;
+	}
+	if (!yaml_get(r->spec, "selector")) {
+		report_patch(r, "without 'selector', it counts as a patch");
 		return;
 	}
 	/* in the beta version, an empty selector matches no pod */
@@ -167,7 +184,7 @@ static void read_budget(const struct resource *r)
 		selector.missing = true;
 	add_budget(r, (struct budget){
 		.selector = selector, .min_available = yaml_text(least), .max_unavailable = yaml_text(most),
-		.pos = limit ? limit->pos : r->node->pos,
+		.pos = limit ? limit->pos : r->node->pos, .written = r->spec,
 	});
 }
 
@@ -182,6 +199,7 @@ static void read_storage_class(const struct resource *r)
 		.waits = yaml_is(yaml_get(r->node, "volumeBindingMode"), "WaitForFirstConsumer"),
 		.is_default = yaml_is(is_default, "true"),
 		.is_redundant = has_redundant_disks(yaml_get(r->node, "parameters")),
+		.topologies = yaml_get(r->node, "allowedTopologies"),
 		.file = r->file, .next = r->m->classes,
 	};
 
@@ -190,17 +208,52 @@ static void read_storage_class(const struct resource *r)
 	r->m->classes = arena_copy(&r->m->arena, &c, sizeof(c));
 }
 
+static void add_autoscaler(const struct resource *r, struct autoscaler a)
+{
+	a.name = yaml_text(yaml_path(r->spec, "scaleTargetRef.name"));
+	a.space = r->space;
+	a.names_no_space = r->names_no_space;
+	a.file = r->file;
+	a.next = r->m->autoscalers;
+	if (a.kind && a.name && !is_skipped_patch(r))
+		r->m->autoscalers = arena_copy(&r->m->arena, &a, sizeof(a));
+}
+
 static void read_autoscaler(const struct resource *r)
 {
-	const char *kind = yaml_text(yaml_path(r->spec, "scaleTargetRef.kind"));
-	const char *name = yaml_text(yaml_path(r->spec, "scaleTargetRef.name"));
-	struct autoscaler a = {
-		kind, name, r->space, replica_number(r, yaml_get(r->spec, "minReplicas"), 1),
-		r->file, r->m->autoscalers,
-	};
+	add_autoscaler(r, (struct autoscaler){
+		.kind = yaml_text(yaml_path(r->spec, "scaleTargetRef.kind")), .least_key = "minReplicas",
+		.least = replica_number(r, yaml_get(r->spec, "minReplicas"), 1),
+		.most = replica_number(r, yaml_get(r->spec, "maxReplicas"), 0),
+	});
+}
 
-	if (kind && name && !is_skipped_patch(r))
-		r->m->autoscalers = arena_copy(&r->m->arena, &a, sizeof(a));
+/* KEDA makes an autoscaler from it. */
+static void read_scaled_object(const struct resource *r)
+{
+	add_autoscaler(r, (struct autoscaler){
+		.kind = text_or(yaml_path(r->spec, "scaleTargetRef.kind"), "Deployment"),
+		.least_key = "minReplicaCount",
+		.least = replica_number(r, yaml_get(r->spec, "minReplicaCount"), 0),
+		.most = replica_number(r, yaml_get(r->spec, "maxReplicaCount"), 100),
+	});
+}
+
+static void keep_claim(const struct resource *r)
+{
+	if (!is_skipped_patch(r))
+		vec_push(&r->m->claims, *r);
+}
+
+static void keep_limit_range(const struct resource *r)
+{
+	if (!is_skipped_patch(r))
+		vec_push(&r->m->limit_ranges, *r);
+}
+
+static void keep_secret(const struct resource *r)
+{
+	vec_push(&r->m->secrets, *r);
 }
 
 static const struct {
@@ -215,6 +268,10 @@ static const struct {
 	{"PodDisruptionBudget", "policy", read_budget},
 	{"StorageClass", "storage.k8s.io", read_storage_class},
 	{"HorizontalPodAutoscaler", "autoscaling", read_autoscaler},
+	{"ScaledObject", "keda.sh", read_scaled_object},
+	{"PersistentVolumeClaim", "v1", keep_claim},
+	{"LimitRange", "v1", keep_limit_range},
+	{"Secret", "v1", keep_secret},
 	{"ConfigMap", "v1", read_config_map},
 };
 
@@ -254,11 +311,15 @@ static void read_resource(struct resource *r)
 	if (!r->name) /* one that the API server names */
 		r->name = yaml_text(yaml_path(r->node, "metadata.generateName"));
 	check_separator(r);
+	if (is_any_of(r->kind, "StatefulSet", "Deployment", "PodDisruptionBudget") &&
+	    yaml_get(r->node, "spec") && (!r->version || !r->name))
+		report_skipped(r, r->name ? "it has no 'apiVersion'" : "it has no name", NULL);
 	if (!r->kind || !r->version || !r->name)
 		return;
 	check_kind(r);
 	r->group = arena_strndup(&r->m->arena, r->version, strcspn(r->version, "/"));
-	r->space = space && *space ? space : "default";
+	r->names_no_space = !space || !*space;
+	r->space = r->names_no_space ? "default" : space;
 	r->spec = yaml_get(r->node, "spec");
 	r->labels = read_labels(&r->m->arena, yaml_path(r->node, "metadata.labels"), NULL);
 	for (size_t i = 0; i < COUNT_OF(kinds); i++)

@@ -30,6 +30,7 @@ struct pod_kind {
 	int64_t *size;              /* [resource] */
 	uint32_t set;
 	bool is_vague;              /* its rules have too many cases for a yes */
+	bool tolerates_failure;     /* its pods can stay on a failed node, or be placed there */
 	uint32_t waiting;           /* pods without a node before the failure */
 	uint32_t moving;            /* pods without a node after it */
 	uint32_t needed;            /* of these, those that don't wait for a disk */
@@ -460,7 +461,7 @@ static bool always_fits(const struct room_search *s, const struct pod_kind *k)
 {
 	uint32_t ngroups = k->spread ? k->spread->ndomains : 1;
 
-	if (k->is_vague)
+	if (k->is_vague || (k->tolerates_failure && s->any_down))
 		return false;
 	if (all_wait(s, k))
 		return true;
@@ -486,8 +487,22 @@ static bool always_fits(const struct room_search *s, const struct pod_kind *k)
 
 /* ---- failures ---- */
 
-static void count_moving(struct room_search *s)
+static bool is_any_zone_down(const struct room_search *s)
 {
+	for (uint32_t zone = 0; zone < s->c->zones.len; zone++)
+		if (s->up[zone] == s->failed_in[zone])
+			return true;
+	return false;
+}
+
+/* Returns whether pods may wait for their disks, so that they aren't counted. */
+static bool count_moving(struct room_search *s)
+{
+	const bool loses_disks[] = {
+		[VOLUME_IN_ZONE] = is_any_zone_down(s), [VOLUME_ON_NODE] = s->any_down,
+	};
+	bool any_waits = false;
+
 	for (size_t i = 0; i < s->kinds.len; i++)
 		s->kinds.at[i].moving = s->kinds.at[i].waiting;
 	for (uint32_t i = 0; i < s->nfailed && s->q->placed; i++)
@@ -497,12 +512,16 @@ static void count_moving(struct room_search *s)
 	VEC_EACH(k, &s->kinds) {
 		uint32_t zone = k->in->zone;
 
-		if (zone != NO_DOMAIN && s->up[zone] == s->failed_in[zone])
-			k->moving = 0; /* they wait for their disks */
+		if (zone != NO_DOMAIN && s->up[zone] == s->failed_in[zone]) {
+			any_waits |= k->moving > 0;
+			k->moving = 0;
+		}
+		any_waits |= k->moving && loses_disks[k->in->disk];
 		k->needed = k->in->disk != VOLUME_ANYWHERE && s->any_down ? 0 : k->moving;
 		for (size_t r = 0; r < s->resources.len; r++)
 			s->moving[r] = add_times(s->moving[r], k->size[r], k->moving);
 	}
+	return any_waits;
 }
 
 /* Marks the nodes in `failed`, or marks them as up again. */
@@ -542,7 +561,7 @@ static struct room_answer answer_failure(struct room_search *s, enum failure_lev
 	s->any_down = s->nfailed > 0;
 	for (uint32_t i = 0; i < s->nnodes; i++)
 		s->any_down |= s->was_down[i];
-	count_moving(s);
+	a.waits_for_disks = count_moving(s);
 	find_lacking_resources(s, &most);
 	find_held_pods(s, level, &most);
 	if (most.pending) {
@@ -631,10 +650,11 @@ static void read_rules(const struct room_search *s, struct pod_kind *k)
 	const struct workload *w = k->in->w;
 	uint32_t n = 0;
 
+	k->tolerates_failure = tolerates_failure(w);
 	k->is_vague = w->is_kept_apart || w->has_host_ports ||
 	              (s->q->placed && !k->in->placed && k->in->disk != VOLUME_ANYWHERE);
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next) {
-		if (!d->required)
+		if (!rule_is_enforced(&w->rules, d))
 			continue;
 		k->is_vague |= d->kind == RULE_TOGETHER || !d->own || d->others ||
 		               (d->kind == RULE_APART && d->other_namespaces);

@@ -127,6 +127,8 @@ static struct room_report summarize(const struct manifests *m, const struct room
 		/* workloads are in the order of their files */
 		r.files += p == q->pods.at || p->w->result.file != p[-1].w->result.file;
 		r.pods += p->pods;
+		r.tolerating += tolerates_failure(p->w) ? p->pods : 0;
+		r.stateful += strcmp(p->w->result.kind, "StatefulSet") ? 0 : p->pods;
 		if (!amount_of(p->requests, CPU_RESOURCE) || !amount_of(p->requests, MEMORY_RESOURCE))
 			r.without_requests += p->pods;
 	}

@@ -41,9 +41,29 @@ static void report_failed_domain(struct manifests *m, const struct workload *w,
 	                                      sb_text(&pods), sb_text(&why));
 	diag_identity(diags, d, "pods of '%s' can't restart after the failure of a %s", w->result.name,
 	              failed);
-	diag_hint(diags, d, "%s%s%s", rule->honors_taints ? "" : "set nodeTaintsPolicy: Honor",
-	          !rule->min_domains ? "" : rule->honors_taints ? "remove minDomains" : ", and remove minDomains",
-	          values_key(w, &m->arena));
+	if (rule->honors_taints)
+		diag_hint(diags, d, "remove minDomains");
+	else
+		diag_hint(diags, d, "set nodeTaintsPolicy: Honor%s",
+		          rule->min_domains ? ", and remove minDomains" : "");
+}
+
+/* Reports a toleration that matches the taints of a failed node. Returns whether there is one. */
+static bool report_tolerated_failure(struct manifests *m, const struct workload *w)
+{
+	const struct toleration *stays = toleration_of_failure(&w->rules, EFFECT_NO_EXECUTE);
+	const struct toleration *returns = toleration_of_failure(&w->rules, EFFECT_NO_SCHEDULE);
+
+	if ((!stays && !returns) || w->result.replicas < 2)
+		return false;
+	struct diag *d = add_manifest_finding(
+		m, w, "FL608", SEVERITY_NOTE, stays ? stays->pos : returns->pos,
+		"when a node fails, pods of '%s' %s, because they tolerate its taint", w->result.name,
+		stays ? "are never replaced" : "can be placed on it again");
+	diag_identity(m->files.at[w->result.file].diags, d, "pods of '%s' tolerate failed nodes",
+	              w->result.name);
+	set_advice(m, w, d, "tolerate only the keys that they need, and not node.kubernetes.io/unreachable");
+	return true;
 }
 
 /* The most pods that the rule keeps out after one zone fails, or one node that runs the pods. */
@@ -87,7 +107,7 @@ void report_held_pods(struct manifests *m, const struct workload *w, enum failur
 	if (survive && !strcmp(survive, "none"))
 		return;
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next)
-		if (d->required && d->own && number++ == held.rule)
+		if (rule_is_enforced(&w->rules, d) && d->own && number++ == held.rule)
 			report_failed_domain(m, w, d, level, (struct held_pods){held.pods, held.pods});
 }
 
@@ -99,10 +119,12 @@ void report_failed_domains(struct manifests *m, const struct workload *w)
 	if (!restarts_at_once(w) || !should_restart_elsewhere(w) || w->answer.pending ||
 	    (survive && !strcmp(survive, "none")))
 		return;
+	if (report_tolerated_failure(m, w))
+		return;
 	pod_filter_init(&filter, m->cluster, &w->rules);
 	const struct filter_rule *rule = filter.rules;
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next) {
-		if (!d->required || !d->own)
+		if (!rule_is_enforced(&w->rules, d) || !d->own)
 			continue;
 		if (d->kind == RULE_SPREAD) {
 			enum failure_level level = is_zone_key(d->key) ? FAILURE_OF_ZONE : FAILURE_OF_HOST;

@@ -1,14 +1,10 @@
-/*
- * selector_findings - selectors of scheduling rules that match no pod, and rules that Kubernetes
- * refuses
- */
+/* selector_findings - selectors of scheduling rules that match no pod */
 #include "manifests/pod_index_p.h"
 #include "manifests/workloads_p.h"
 
 /* ---- selectors that match no pod ---- */
 
-/* Whether a selector can't match the pods, also if an operator adds labels that are not known. */
-static bool surely_differs(const struct selector *s, const struct workload *w)
+bool surely_differs(const struct selector *s, const struct workload *w)
 {
 	if (w->labels_are_known || s->missing)
 		return !selector_matches(s, w->rules.labels);
@@ -37,6 +33,12 @@ static void report_no_match(struct manifests *m, struct workload *w, const struc
 	diag_identity(diags, d, "a %s of '%s' matches no pod", what, w->result.name);
 }
 
+static void add_namespaces(struct strbuf *sb, const struct domain_rule *t)
+{
+	YAML_EACH(n, t->namespaces)
+		sb_addf(sb, "%s'%s'", n == t->namespaces->first ? "" : ", ", yaml_text(n) ? n->text : "");
+}
+
 /* A term with the labels of its own pods that is only about other namespaces. */
 static void check_namespaces(struct manifests *m, struct pod_index *index, struct workload *w,
                              const struct domain_rule *t)
@@ -50,51 +52,61 @@ static void check_namespaces(struct manifests *m, struct pod_index *index, struc
 		                           m->workloads.at[index->matches.at[i]].result.space))
 			return;
 	w->result.found[FINDING_NO_MATCH] = true;
-	for (const struct yaml_node *n = t->namespaces->first; n; n = n->next)
-		sb_addf(&names, "%s'%s'", n == t->namespaces->first ? "" : ", ", yaml_text(n) ? n->text : "");
+	add_namespaces(&names, t);
 	d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, t->pos,
 	                         "this anti-affinity matches no pod: it is only about the namespace %s, and "
-	                         "the pods are in '%s'", sb_text(&names), w->result.space);
+	                         "the pods are %s '%s'%s", sb_text(&names),
+	                         w->names_no_space ? "assumed to be in" : "in", w->result.space,
+	                         w->names_no_space ? ", because the manifest names no namespace" : "");
+	if (w->names_no_space)
+		set_advice(m, w, d, NAMESPACE_ADVICE);
 	diag_identity(m->files.at[w->result.file].diags, d, "a anti-affinity of '%s' matches no pod",
 	              w->result.name);
 }
 
-/* Reports what Kubernetes refuses in a rule. Returns false if the rule has no topologyKey. */
-static bool check_rule_values(struct manifests *m, const struct workload *w,
-                              const struct domain_rule *d)
+/* Only an installation in one of the listed namespaces lets the term count the workload's pods. */
+static void report_assumed_namespace(struct manifests *m, struct workload *w,
+                                     const struct domain_rule *t)
 {
-	if (!*d->key) {
-		add_manifest_finding(m, w, "FL023", SEVERITY_ERROR, d->pos,
-		                     "Kubernetes refuses this %s: it has no topologyKey",
-		                     d->kind == RULE_SPREAD ? "spread constraint" : "affinity term");
-		return false;
-	}
-	if (d->unknown_mode)
-		add_manifest_finding(m, w, "FL043", SEVERITY_ERROR, d->mode_pos,
-		                     "whenUnsatisfiable is DoNotSchedule or ScheduleAnyway, not '%s'",
-		                     d->unknown_mode);
-	if (d->too_small) {
-		struct src_pos pos = d->too_small->pos;
-		bool is_skew = pos.line == d->skew_pos.line && pos.col == d->skew_pos.col;
+	CLEANUP(sb_release) struct strbuf names = {0};
 
-		add_manifest_finding(m, w, "FL041", SEVERITY_ERROR, pos,
-		                     "Kubernetes refuses '%s': %s must be at least 1", d->too_small->text,
-		                     is_skew ? "maxSkew" : "minDomains");
-	}
-	return true;
+	add_namespaces(&names, t);
+	struct diag *d = add_manifest_finding(
+		m, w, "FL604", SEVERITY_WARNING, t->pos,
+		"this anti-affinity matches no pod unless '%s' is installed in the namespace %s, which is "
+		"assumed because it names none", w->result.name, sb_text(&names));
+	diag_identity(m->files.at[w->result.file].diags, d, "a anti-affinity of '%s' matches no pod",
+	              w->result.name);
+	set_advice(m, w, d, NAMESPACE_ADVICE);
+}
+
+/* Reports a constraint that selects every pod, and so counts none. */
+static void report_empty_selector(struct manifests *m, struct workload *w,
+                                  const struct domain_rule *s)
+{
+	struct diag *d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, s->pos,
+	                                      "this spread constraint counts no pod: its selector is empty");
+
+	w->result.found[FINDING_NO_MATCH] = true;
+	diag_identity(m->files.at[w->result.file].diags, d, "a spread constraint of '%s' matches no pod",
+	              w->result.name);
+	if (w->selector.first)
+		set_advice(m, w, d, arena_printf(&m->arena, "set %s", selector_text(&w->selector, &m->arena)));
 }
 
 /* Reports a term of anti-affinity that matches no pod. */
 static void check_anti_affinity(struct manifests *m, struct pod_index *index, struct workload *w,
                                 const struct domain_rule *d)
 {
-	if (d->wrong_namespace)
+	if (d->own && w->names_no_space && yaml_first(d->namespaces) && d->namespace_selector.missing)
+		report_assumed_namespace(m, w, d);
+	else if (d->wrong_namespace)
 		check_namespaces(m, index, w, d);
 	/* those of an operator match by definition */
 	if (d->own || d->other_namespaces || !surely_differs(&d->selector, w))
 		return;
 	find_pods(index, &d->selector, w->result.space, w->result.file);
-	if (!index->matches.len &&
+	if (!index->matches.len && !has_unread_pods(m, w->result.space) &&
 	    !matches_other_pods(m, &d->selector, w->result.space, w->result.file))
 		report_no_match(m, w, &d->selector, d->pos, "anti-affinity", "matches no pod");
 }
@@ -104,7 +116,9 @@ static void check_selectors(struct manifests *m, struct pod_index *index, struct
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next) {
 		if (!check_rule_values(m, w, d))
 			continue;
-		if (d->kind == RULE_SPREAD && surely_differs(&d->selector, w))
+		if (d->kind == RULE_SPREAD && !d->own && !d->selector.missing && !d->selector.first)
+			report_empty_selector(m, w, d);
+		else if (d->kind == RULE_SPREAD && surely_differs(&d->selector, w))
 			report_no_match(m, w, &d->selector, d->pos, "spread constraint",
 			                "doesn't match its own pods");
 		if (d->kind == RULE_APART)
@@ -127,10 +141,13 @@ void report_all_pods(struct manifests *m)
 			covering[index.matches.at[k]]++;
 	}
 	for (size_t i = 0; i < m->budgets.len; i++) {
+		if (!check_budget_values(m, &m->budgets.at[i]))
+			continue;
 		check_budget(m, &index, &m->budgets.at[i], covering);
 		if (!index.matches.len)
 			check_unused_budget(m, &index, &m->budgets.at[i], covering);
 	}
 	for (size_t i = 0; i < m->workloads.len; i++)
 		check_selectors(m, &index, &m->workloads.at[i]);
+	report_missing_budgets(m, covering);
 }

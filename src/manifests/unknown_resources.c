@@ -21,55 +21,76 @@ static bool is_custom(const char *group)
 }
 
 /* Whether a key has the number of pods in resources of common operators. */
-static bool is_pod_number(const struct yaml_node *key)
+static bool is_pod_number(const struct yaml_node *key, uint32_t least)
 {
 	const char *number = yaml_text(key->value);
 
-	return number && !number[strspn(number, "0123456789")] && strtoul(number, NULL, 10) > 1 &&
+	return number && !number[strspn(number, "0123456789")] && strtoul(number, NULL, 10) >= least &&
 	       is_any_of(yaml_text(key), "replicas", "replicaCount", "replicasCount", "instances",
 	                 "numberOfInstances", "members", "size", "clusterSize", "count", "nodes",
-	                 "nodeCount");
+	                 "nodeCount", "servers");
 }
 
-static bool has_several_pods(const struct yaml_node *node, unsigned depth)
+static bool has_pods(const struct yaml_node *node, uint32_t least, unsigned depth)
 {
 	if (!node || node->kind == YAML_TEXT || depth == DEEPEST)
 		return false;
 	for (const struct yaml_node *i = node->first; i; i = i->next) {
 		if (node->kind == YAML_LIST) {
-			if (has_several_pods(i, depth))
+			if (has_pods(i, least, depth))
 				return true;
-		} else if (is_pod_number(i) || has_several_pods(i->value, depth + 1)) {
+		} else if (is_pod_number(i, least) || has_pods(i->value, least, depth + 1)) {
 			return true;
 		}
 	}
 	return false;
 }
 
-static void report_unknown_resource(const struct resource *r)
+/* Whether a custom resource seems to create at least so many pods. */
+static bool creates_pods(const struct resource *r, uint32_t least)
+{
+	/* the replicas of a topic are data */
+	return is_custom(r->group) && !yaml_get(r->spec, "partitions") && has_pods(r->spec, least, 0);
+}
+
+bool has_unread_pods(const struct manifests *m, const char *space)
+{
+	VEC_EACH(r, &m->unchecked)
+		if (!strcmp(r->space, space) && (creates_pods(r, 1) || yaml_get(r->spec, "podMetadata")))
+			return true;
+	return false;
+}
+
+void report_skipped(const struct resource *r, const char *why, const char *hint)
 {
 	struct diag_list *diags = r->m->files.at[r->file].diags;
 	const struct yaml_node *name = yaml_path(r->node, "metadata.name");
-
-	/* the replicas of a topic are data */
-	if (!is_custom(r->group) || yaml_get(r->spec, "partitions") || !has_several_pods(r->spec, 0))
-		return;
 	struct diag *d = diag_add(diags, "FL605", SEVERITY_NOTE, name ? name->pos : r->node->pos,
-	                          "%s '%s' is not checked", r->kind, r->name);
+	                          "%s '%s' is not checked%s%s", r->kind, r->name ? r->name : "",
+	                          why ? ": " : "", why ? why : "");
+
 	d->service = r->name;
-	diag_hint(diags, d, "check what its operator creates: kubectl get statefulsets,deployments,pdb -o yaml | "
-	                    "faultline check -");
+	if (hint)
+		diag_hint(diags, d, "%s", hint);
+}
+
+static void report_unknown_resource(const struct resource *r)
+{
+	if (creates_pods(r, 2))
+		report_skipped(r, NULL, "check what its operator creates: kubectl get "
+		                        "statefulsets,deployments,pdb -o yaml | faultline check -");
+	else if (!is_custom(r->group) &&
+	         is_any_of(r->kind, "StatefulSet", "Deployment", "PodDisruptionBudget"))
+		report_skipped(r, "Kubernetes has no such kind in its apiVersion",
+		               "workloads are in apps/v1, and budgets in policy/v1");
+	else if (is_any_of(r->kind, "ReplicaSet", "ReplicationController") && has_pods(r->spec, 2, 0) &&
+	         !yaml_path(r->node, "metadata.ownerReferences"))
+		report_skipped(r, NULL, "use a Deployment");
 }
 
 void report_patch(const struct resource *r, const char *why)
 {
-	struct diag_list *diags = r->m->files.at[r->file].diags;
-	const struct yaml_node *name = yaml_path(r->node, "metadata.name");
-	struct diag *d = diag_add(diags, "FL605", SEVERITY_NOTE, name ? name->pos : r->node->pos,
-	                          "%s '%s' is not checked: %s", r->kind, r->name, why);
-
-	d->service = r->name;
-	diag_hint(diags, d, "check the result: kustomize build DIR | faultline check -");
+	report_skipped(r, why, "check the result: kustomize build DIR | faultline check -");
 }
 
 bool is_listed_patch(const struct resource *r)

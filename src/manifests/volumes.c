@@ -3,7 +3,8 @@
  *
  * A disk of a cloud exists in one zone, and a local disk on one node. A pod whose volume has such a
  * disk always returns there. Network file systems, and classes that are not in the input, don't
- * restrict pods here: that permits more placements, never fewer.
+ * restrict pods here: that permits more placements, never fewer. A class can also exclude nodes,
+ * and a disk that all pods mount keeps them together.
  */
 #include <fnmatch.h>
 #include <string.h>
@@ -76,17 +77,134 @@ static const struct storage_class *class_of_claim(const struct manifests *m,
 	return defaults > 1 ? NULL : found;
 }
 
-void find_volume_scope(const struct manifests *m, struct workload *w)
+/* ---- allowedTopologies ---- */
+
+/* Drivers have labels of their own for the zone, which nodes of a size lack. */
+static const char *known_key(const struct cluster *c, const char *key)
+{
+	return *c->size && !fnmatch("*[./]zone", key, 0) ? ZONE_LABEL : key;
+}
+
+static struct node_term *read_topology_terms(struct manifests *m, const struct yaml_node *list)
+{
+	struct node_term *terms = NULL;
+
+	YAML_EACH(item, list) {
+		struct node_term term = {.next = terms};
+
+		term.labels.first =
+			read_expressions(&m->arena, yaml_get(item, "matchLabelExpressions"), NULL);
+		for (struct match_expression *e = term.labels.first; e; e = e->next) {
+			e->key = known_key(m->cluster, e->key);
+			e->operator = MATCH_IN;
+		}
+		terms = arena_copy(&m->arena, &term, sizeof(term));
+	}
+	return terms;
+}
+
+static void add_disk_topology(struct manifests *m, struct workload *w,
+                              const struct storage_class *c)
+{
+	if (!c || !yaml_first(c->topologies))
+		return;
+	const struct disk_topology t = {
+		c->name, read_topology_terms(m, c->topologies), w->rules.disk_topologies,
+	};
+
+	w->rules.disk_topologies = arena_copy(&m->arena, &t, sizeof(t));
+}
+
+/* ---- a claim that all pods mount ---- */
+
+static const struct resource *find_claim(const struct manifests *m, const struct workload *w,
+                                         const char *name)
+{
+	const struct resource *found = NULL;
+
+	VEC_EACH(r, &m->claims)
+		if (!strcmp(r->name, name) && may_be_in_space(w, r->space, r->names_no_space) &&
+		    can_apply_to(m, r->file, w) &&
+		    (!found ||
+		     closeness(m, r->file, w->result.file) > closeness(m, found->file, w->result.file)))
+			found = r;
+	return found;
+}
+
+/* A claim template of a StatefulSet replaces the volume with its name. */
+static bool is_replaced_by_template(const struct workload *w, const struct yaml_node *volume)
+{
+	const char *name = yaml_text(yaml_get(volume, "name"));
+
+	YAML_EACH(t, w->claims)
+		if (name && yaml_is(yaml_path(t, "metadata.name"), name))
+			return true;
+	return false;
+}
+
+static void add_shared_claim(struct manifests *m, struct workload *w, const char *name)
+{
+	const struct resource *claim = find_claim(m, w, name);
+	const struct storage_class *c = claim ? class_of_claim(m, w, claim->node) : NULL;
+	const struct yaml_node *modes = claim ? yaml_get(claim->spec, "accessModes") : NULL;
+	bool is_for_many = has_item(modes, "ReadWriteMany") || has_item(modes, "ReadOnlyMany");
+	enum volume_scope scope = c ? scope_of(c) : VOLUME_ANYWHERE;
+
+	add_disk_topology(m, w, c);
+	if (scope == VOLUME_ANYWHERE && is_for_many)
+		return;
+	if (scope == VOLUME_IN_ZONE && !is_for_many) /* the disk is attached to one node at a time */
+		scope = VOLUME_ON_NODE;
+	if (!w->shared_claim.name || scope > w->shared_claim.scope)
+		w->shared_claim = (struct shared_claim){name, scope};
+}
+
+static void keep_together(struct manifests *m, struct workload *w)
+{
+	bool in_zone = w->shared_claim.scope == VOLUME_IN_ZONE;
+
+	if (w->shared_claim.scope == VOLUME_ANYWHERE || w->result.replicas < 2 ||
+	    (in_zone && !m->cluster->nlabeled))
+		return;
+	add_domain_rule(&m->arena, (struct domain_rule){
+		.kind = RULE_TOGETHER, .key = in_zone ? ZONE_LABEL : HOST_LABEL, .required = true,
+		.own = COUNTS_ALL_PODS, .selector = w->selector, .pos = w->pos,
+	}, &w->rules);
+}
+
+/* ---- all volumes ---- */
+
+void find_volume_scope(struct manifests *m, struct workload *w)
 {
 	YAML_EACH(t, w->claims) {
 		const struct storage_class *c = class_of_claim(m, w, t);
 		enum volume_scope scope = c ? scope_of(c) : VOLUME_ANYWHERE;
 
+		add_disk_topology(m, w, c);
 		if (scope == VOLUME_ANYWHERE || scope < w->volumes)
 			continue;
 		w->volumes_first = !c->waits || (scope == w->volumes && w->volumes_first);
 		w->volumes = scope;
 	}
+	YAML_EACH(v, w->mounted) {
+		const char *name = yaml_text(yaml_path(v, "persistentVolumeClaim.claimName"));
+		const struct yaml_node *own = yaml_path(v, "ephemeral.volumeClaimTemplate");
+
+		if (own)
+			add_disk_topology(m, w, class_of_claim(m, w, own));
+		if (name && !is_replaced_by_template(w, v))
+			add_shared_claim(m, w, name);
+	}
+	keep_together(m, w);
+}
+
+void limit_early_disks(const struct manifests *m, struct workload *w)
+{
+	if (!w->rules.disk_topologies)
+		return;
+	VEC_EACH(node, &m->cluster->nodes)
+		if (class_without_disks(&w->rules, node))
+			w->volumes_first = false;
 }
 
 enum volume_scope scope_of_disks(const struct manifests *m, const struct workload *w)

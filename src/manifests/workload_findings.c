@@ -1,5 +1,6 @@
 /* workload_findings - what is wrong with the placement of a single workload */
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -30,6 +31,24 @@ struct diag *add_manifest_finding(struct manifests *m, const struct workload *w,
 	return d;
 }
 
+void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice)
+{
+	struct diag_list *diags = m->files.at[w->result.file].diags;
+	CLEANUP(sb_release) struct strbuf selector = {0};
+
+	if (!advice)
+		return;
+	diag_hint(diags, d, "%s", advice);
+	sb_add_selector_yaml(&selector, &w->selector);
+	const char *at = w->selector.first ? strstr(d->hint, sb_text(&selector)) : NULL;
+	if (!at) {
+		d->cause = d->hint;
+		return;
+	}
+	d->cause = arena_printf(&diags->arena, "%.*s%s", (int)(at - d->hint), d->hint, at + selector.len);
+	d->variant = arena_printf(&diags->arena, "the selector %s", sb_text(&selector));
+}
+
 /* ---- the rule that is too weak ---- */
 
 struct weak_rule { struct src_pos pos; const char *label; };
@@ -48,6 +67,10 @@ static struct weak_rule find_weak_rule(const struct workload *w)
 
 	if (w->is_ceph_pool && w->rules.domain_rules) /* its failure domain */
 		return (struct weak_rule){first_pos(w->rules.domain_rules->pos, weak.pos), NULL};
+	if (w->rules.node_name || has_no_spare_copy(w))
+		return weak;
+	if (s && !s->own)
+		return (struct weak_rule){s->pos, "doesn't count these pods"};
 	if (s && !s->required)
 		return (struct weak_rule){first_pos(s->mode_pos, s->pos), preference};
 	if (s)
@@ -110,25 +133,69 @@ static void add_all_pods(struct strbuf *sb, const struct workload *w, const char
 bool has_data(const struct workload *w)
 {
 	return !w->has_no_data && (w->claims || w->is_ceph_pool || w->need != NEEDS_ONE ||
-	                           !strcmp(w->result.kind, "StatefulSet"));
+	                           (w->result.system && !restarts_at_once(w)));
+}
+
+/* A cloud disk outlives an outage, and so may any other that a claim or an operator provides. */
+static bool loses_data_with_nodes(const struct workload *w)
+{
+	if (w->is_ceph_pool || !has_data(w))
+		return false;
+	if (w->volumes == VOLUME_ON_NODE)
+		return true;
+	return w->labels_are_known && !w->claims && !w->shared_claim.name;
+}
+
+const char *reason_of_need(struct arena *a, const struct workload *w)
+{
+	return w->data.source ? arena_printf(a, " (%s)", w->data.source) : "";
+}
+
+/* What it takes to reach the worst placement. Empty if the scheduler has no better choice. */
+static const char *describe_condition(struct manifests *m, const struct workload *w)
+{
+	const struct workload_result *r = &w->result;
+	const struct domain_rule *s = find_constraint(w);
+	uint32_t domains = count_open_domains(m->cluster, &w->rules, w->required);
+	bool at_first = r->replicas - r->first[w->required] < r->needs;
+
+	if (w->answer.scaled_down[w->required])
+		return arena_printf(&m->arena, " after its autoscaler has scaled down from %u", w->peak);
+	if (w->is_ceph_pool || w->shared_claim.scope != VOLUME_ANYWHERE || w->answer.pending ||
+	    (uint64_t)(r->replicas - r->needs) * domains < r->replicas)
+		return "";
+	if (!at_first && w->update.surge && s && s->own == COUNTS_ALL_PODS)
+		return " after an update or a drain";
+	if (!at_first)
+		return " after nodes were drained or replaced";
+	if (s && s->required && s->others)
+		return " if other pods that its constraint counts run elsewhere";
+	return arena_printf(&m->arena, " if the other %ss are full or cordoned",
+	                    name_of_level(w->required));
 }
 
 static void describe_failure(struct manifests *m, const struct workload *w, struct strbuf *sb)
 {
 	const struct workload_result *r = &w->result;
-	const char *level = w->required == FAILURE_OF_ZONE ? "zone" : "node", *members = members_of(w);
+	const char *level = name_of_level(w->required), *members = members_of(w);
 	const char *in = w->required == FAILURE_OF_ZONE ? "in" : "on";
+	const char *condition = describe_condition(m, w), *reason = reason_of_need(&m->arena, w);
 	struct worst_domain worst = find_worst_domain(m, w);
-	/* a disk outlives the node, unless it is a part of it */
-	bool keeps_data = w->required == FAILURE_OF_HOST && w->claims && w->volumes != VOLUME_ON_NODE;
 
-	if (!w->answer.shown) {
-		sb_addf(sb, "'%s' may have up to %u of its %u %s %s one %s; it needs %u", r->name,
-		        r->worst[w->required], r->replicas, members, in, level, r->needs);
+	if (has_no_spare_copy(w)) {
+		sb_addf(sb, "'%s' can't lose any of its %u %s%s, so that any %s with one stops a part of it",
+		        r->name, r->replicas, members, reason, level);
+	} else if (!w->answer.shown) {
+		sb_addf(sb, "'%s' may have up to %u of its %u %s %s one %s%s; it needs %u%s", r->name,
+		        r->worst[w->required], r->replicas, members, in, level, condition, r->needs,
+		        reason);
 	} else if (worst.pods == r->replicas) {
-		sb_addf(sb, "'%s' may end up %s one %s: ", r->name, in, level);
+		sb_addf(sb, "'%s' may end up %s one %s%s: ", r->name, in, level, condition);
 		add_all_pods(sb, w, worst.name);
-		sb_addf(sb, "; if %s fails, it stops%s", worst.name, has_data(w) && !keeps_data ? " and loses its data" : "");
+		sb_addf(sb, "; if %s fails, it stops", worst.name);
+		if (loses_data_with_nodes(w))
+			sb_add(sb, w->claims ? " and can lose its data, which is on local disks" :
+			                       " and loses its data, which is on no persistent volume");
 	} else {
 		if (worst.placed < r->replicas)
 			sb_addf(sb, "'%s' may run only %u of its %u %s, %u of them %s %s", r->name, worst.placed,
@@ -136,18 +203,20 @@ static void describe_failure(struct manifests *m, const struct workload *w, stru
 		else
 			sb_addf(sb, "'%s' may have %u of its %u %s %s %s", r->name, worst.pods, r->replicas,
 			        members, in, worst.name);
-		sb_addf(sb, "; if %s fails, %u %s left, and it needs %u", worst.name,
-		        worst.placed - worst.pods, is_or_are(worst.placed - worst.pods), r->needs);
+		sb_addf(sb, "%s; if %s fails, %u %s left, and it needs %u%s", condition, worst.name,
+		        worst.placed - worst.pods, is_or_are(worst.placed - worst.pods), r->needs, reason);
 	}
 }
 
 /*
- * Many Deployments are web pages and tools, for which an outage matters less. Those of a known
- * system, or with a setting, are as important as a database.
+ * Many Deployments are web pages and tools, for which an outage matters less, and so does that of
+ * pods without data. Those of a known system, or with a setting, are as important as a database.
  */
 static enum severity failure_severity(const struct workload *w)
 {
-	bool matters = w->result.system || w->survive || !strcmp(w->result.kind, "StatefulSet");
+	bool is_stateful = w->result.system || !strcmp(w->result.kind, "StatefulSet");
+	bool matters = w->survive || w->system_is_set || w->result.needs > 1 ||
+	               (is_stateful && !w->has_no_data);
 
 	return matters ? SEVERITY_ERROR : SEVERITY_WARNING;
 }
@@ -156,17 +225,46 @@ static void report_failure(struct manifests *m, const struct workload *w)
 {
 	struct weak_rule weak = find_weak_rule(w);
 	CLEANUP(sb_release) struct strbuf text = {0};
-	const char *remedy = choose_remedy(m, w);
+	bool is_guess = survives_in_listed_namespace(m, w);
+	const char *remedy = is_guess ? NAMESPACE_ADVICE : choose_remedy(m, w);
 	struct diag_list *diags = m->files.at[w->result.file].diags;
 	struct diag *d;
 
 	describe_failure(m, w, &text);
-	d = add_manifest_finding(m, w, "FL601", failure_severity(w), weak.pos, "%s", sb_text(&text));
+	if (is_guess)
+		sb_add(&text, "; this assumes the namespace 'default', because the manifest names none");
+	d = add_manifest_finding(m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(w),
+	                         weak.pos, "%s", sb_text(&text));
 	d->label = weak.label;
 	diag_identity(diags, d, "'%s' may not survive the failure of a %s", w->result.name,
 	              w->required == FAILURE_OF_ZONE ? "zone" : "node");
-	if (remedy)
-		diag_hint(diags, d, "%s", remedy);
+	set_advice(m, w, d, remedy);
+}
+
+/* ---- a whole zone leaves ---- */
+
+/* With nodeTaintsPolicy: Honor, it is enough to cordon the zone, as an upgrade may do. */
+static void report_gathering(struct manifests *m, const struct workload *w)
+{
+	const struct placement_question q = question_of(m, w);
+	const struct domain_rule *s = find_constraint(w);
+
+	if (w->required != FAILURE_OF_ZONE || w->result.needs < 2 || w->is_ceph_pool ||
+	    w->volumes != VOLUME_ANYWHERE || !gathers_without_zone(&q))
+		return;
+	bool is_cordoned = s && s->honors_taints;
+	bool may_have_disks = w->claims || !w->labels_are_known;
+	const char *remedy = prevent_gathering(m, w);
+	struct diag *d = add_manifest_finding(
+		m, w, "FL609", is_cordoned && !may_have_disks ? SEVERITY_WARNING : SEVERITY_NOTE,
+		s ? s->pos : w->pos,
+		"if all nodes of a zone are %s, pods of '%s' move to the other zones and stay there%s; one more "
+		"zone failure then stops it", is_cordoned ? "drained or deleted" : "deleted", w->result.name,
+		may_have_disks ? ", unless their disks hold them back" : "");
+
+	diag_identity(m->files.at[w->result.file].diags, d, "pods of '%s' gather while a zone is gone",
+	              w->result.name);
+	set_advice(m, w, d, remedy);
 }
 
 /* ---- other findings ---- */
@@ -189,9 +287,12 @@ static const char *find_missing_label(const struct manifests *m, const struct wo
 static void explain_pending(struct manifests *m, const struct workload *w, struct strbuf *sb)
 {
 	const char *label = w->is_ceph_pool ? NULL : find_missing_label(m, w), *own;
+	const char *class = NULL;
 	size_t selected = 0, open = 0, large = 0;
 
 	VEC_EACH(node, &m->cluster->nodes) {
+		if (!class && node_is_selected(&w->rules, node))
+			class = class_without_disks(&w->rules, node);
 		selected += node_is_selected(&w->rules, node);
 		open += node_is_open(&w->rules, node);
 		large += node_is_open(&w->rules, node) && node_is_large_enough(&w->rules, node);
@@ -201,7 +302,14 @@ static void explain_pending(struct manifests *m, const struct workload *w, struc
 	else if (w->is_ceph_pool)
 		sb_add(sb, "use fewer replicas, or a smaller failureDomain");
 	else if (!selected)
-		sb_add(sb, "no node matches its nodeSelector and nodeAffinity");
+		sb_addf(sb, "no node matches its %snodeSelector and nodeAffinity",
+		        w->rules.node_name ? "nodeName, " : "");
+	else if (w->shared_claim.scope != VOLUME_ANYWHERE && w->answer.fewest)
+		sb_addf(sb, "all its pods mount the claim '%s', which keeps them together; give each pod a disk "
+		            "of its own, or use a network file system", w->shared_claim.name);
+	else if (class)
+		sb_addf(sb, "the StorageClass '%s' has no disks for some nodes, which still count for its rules; "
+		            "allow all zones in its allowedTopologies", class);
 	else if (!open)
 		sb_add(sb, "all nodes that it selects are cordoned, or have taints that it doesn't tolerate");
 	else if (!large)
@@ -233,30 +341,106 @@ static void report_pending(struct manifests *m, const struct workload *w)
 	diag_hint(diags, d, "%s", sb_text(&reason));
 }
 
+/* Returns whether updates end if they may stop an old pod first. */
+static bool can_update_with_one_less(struct manifests *m, const struct workload *w)
+{
+	struct placement_question q = question_of(m, w);
+	struct placement_answer answer;
+
+	q.unavailable = 1;
+	find_worst_placement(&q, FAILURE_OF_ZONE, &answer);
+	free(answer.pods);
+	return !answer.stuck;
+}
+
+/* matchLabelKeys would help a new workload, but the rules of old pods keep new ones out, too. */
+static void report_stuck_update(struct manifests *m, const struct workload *w)
+{
+	struct diag *d = add_manifest_finding(
+		m, w, "FL603", SEVERITY_WARNING, first_pos(w->replicas_pos, w->pos),
+		"an update of '%s' may never end: no node accepts a new pod until an old one stops, and the "
+		"update waits for the new pod first", w->result.name);
+	const char *advice = "add nodes, or prefer different nodes instead of requiring them";
+
+	diag_identity(m->files.at[w->result.file].diags, d, "an update of '%s' may never end",
+	              w->result.name);
+	if (w->update.path && can_update_with_one_less(m, w))
+		advice = arena_printf(&m->arena, "set maxUnavailable: 1 in %s", w->update.path);
+	set_advice(m, w, d, advice);
+}
+
+/* ---- what isn't checked ---- */
+
 static void report_unseen_data(struct manifests *m, const struct workload *w)
 {
+	const char *how = w->data.copies      ? "as if the copies of its data were in different zones" :
+	                  w->result.needs > 1 ? "as if all pods had the same data" :
+	                                        "only for the loss of all pods";
 	struct diag *d = add_manifest_finding(
 		m, w, "FL605", SEVERITY_NOTE, w->pos,
 		"'%s' is checked %s: manifests don't show which pods of %s have which data", w->result.name,
-		w->result.needs > 1 ? "as if all pods had the same data" : "only for the loss of all pods",
-		w->result.system);
+		how, w->result.system);
 
-	diag_hint(m->files.at[w->result.file].diags, d,
-	          "to check its shards, import them from the running cluster; see 'faultline import'");
+	diag_identity(m->files.at[w->result.file].diags, d,
+	              "'%s' is checked %s: manifests don't show which pods of %s have which data",
+	              w->result.name,
+	              w->system_is_set && w->result.needs > 1 ? "as if all pods had the same data" :
+	                                                        "only for the loss of all pods",
+	              w->result.system);
+	set_advice(m, w, d,
+	           "to check its shards, import them from the running cluster; see 'faultline import'");
+}
+
+static void report_unknown_claim(struct manifests *m, const struct workload *w)
+{
+	struct diag *d = add_manifest_finding(
+		m, w, "FL605", SEVERITY_NOTE, w->pos,
+		"all pods of '%s' mount the claim '%s', which is assumed to work in all zones at once",
+		w->result.name, w->shared_claim.name);
+
+	set_advice(m, w, d, "check it together with the PersistentVolumeClaim and its StorageClass");
+}
+
+/* A single pod needn't survive anything, but replicas beside it suggest that it would. */
+static void report_single_master(struct manifests *m, const struct workload *w)
+{
+	if (w->result.replicas != 1 || w->has_no_data || !is_any_of(w->result.system, "redis-sentinel"))
+		return;
+	VEC_EACH(other, &m->workloads) {
+		if (!other->has_no_data || !is_any_of(other->result.system, w->result.system) ||
+		    other->result.file != w->result.file ||
+		    strcmp(other->result.space, w->result.space) != 0)
+			continue;
+		struct diag *d = add_manifest_finding(
+			m, w, "FL605", SEVERITY_NOTE, w->pos,
+			"'%s' is a single pod, so it is not checked: writes stop when it fails, because the "
+			"replicas in '%s' don't take over", w->result.name, other->result.name);
+		set_advice(m, w, d, "for automatic failover, run Sentinel");
+		return;
+	}
 }
 
 void report_workload(struct manifests *m, struct workload *w)
 {
 	const bool *found = w->result.found;
+	bool fails = found[FINDING_ZONE] || found[FINDING_HOST];
 
-	if (found[FINDING_ZONE] || found[FINDING_HOST])
+	if (fails)
 		report_failure(m, w);
 	if (found[FINDING_PENDING])
 		report_pending(m, w);
-	/* the loss of all pods matters more */
-	if (w->has_parts && !w->has_no_data && w->result.replicas > 1 &&
-	    !found[FINDING_ZONE] && !found[FINDING_HOST])
+	else if (w->answer.stuck)
+		report_stuck_update(m, w);
+	if (fails) /* it matters more than the notes */
+		return;
+	if (w->has_parts && !w->has_no_data && w->result.replicas > 1)
 		report_unseen_data(m, w);
+	if (w->shared_claim.name && w->shared_claim.scope == VOLUME_ANYWHERE &&
+	    w->required != FAILURE_OF_NOTHING)
+		report_unknown_claim(m, w);
+	if (!found[FINDING_PENDING])
+		report_gathering(m, w);
+	report_single_master(m, w);
 }
 
 void report_unknown_system(struct manifests *m, const struct workload *w)

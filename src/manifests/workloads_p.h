@@ -17,13 +17,39 @@ struct pool_group {
 	struct selector selector;      /* matches the pods of all pools */
 	struct workload *first, *last; /* the others follow the first as `next_pool` */
 	uint32_t pools, replicas;
-	uint32_t needs;                /* of the replicas of all pools */
+	uint32_t needs, drain_needs;   /* as those of a workload, of the replicas of all pools */
+};
+
+/* How a Deployment or a Rollout is updated. */
+struct update_strategy {
+	const char *surge, *unavailable; /* "1" or "25%"; NULL: all old pods stop first */
+	bool keeps_old_pods;           /* blue-green */
+	const char *path;              /* of the mapping with these limits, or NULL */
+};
+
+/* How many copies a system has of each part of its data. */
+struct data_copies {
+	const char *system;            /* for which this is true */
+	uint32_t copies;               /* 0: not known */
+	uint32_t quorum;               /* of these that must be up */
+	bool ignores_zones;            /* the system is known to put them on any pods */
+	bool is_complete;              /* nothing else decides which pods have which data */
+	const char *source;            /* "max-replicas = 1"; NULL for the system's default */
+	const char *remedy;            /* how to let it lose more pods, or NULL */
+};
+
+/* Where the only disk of all pods keeps them. */
+struct shared_claim {
+	const char *name;              /* NULL: they have no such claim */
+	enum volume_scope scope;       /* VOLUME_ANYWHERE: it isn't known */
 };
 
 struct workload {
 	struct workload_result result;
 	struct pod_rules rules;
-	struct selector selector;      /* matches its pods, and no others; empty: it is not known */
+	struct selector selector;      /* matches its pods and lookalikes; empty: it is not known */
+	uint32_t lookalikes;           /* other pods that no label tells from its own */
+	bool names_no_space;           /* so that it isn't known where it is installed */
 	bool labels_are_known;         /* false: an operator adds labels that are not known here */
 	bool has_no_rules;             /* its operator has no scheduling rules */
 	bool has_racks;                /* its operator has racks instead of spread constraints */
@@ -40,18 +66,25 @@ struct workload {
 	const char *template;          /* the file of a Helm chart, or NULL */
 	struct src_pos pos, replicas_pos;
 	bool may_have_one_pod;         /* its autoscaler permits that */
-	uint32_t surge, unavailable;   /* of a rolling update */
+	uint32_t peak;                 /* the most pods that its autoscaler permits, or 0 */
+	const struct autoscaler *autoscaler; /* or NULL */
+	bool starts_in_order;          /* a StatefulSet: each pod waits for the one before */
+	struct update_strategy update;
 	const struct yaml_node *claims; /* volumeClaimTemplates, or NULL */
 	const struct yaml_node *mounted; /* volumes of the pod template, or NULL */
 	enum volume_scope volumes;
 	bool volumes_first;
+	struct shared_claim shared_claim;
 	enum member_need need;
+	struct data_copies data;
 	uint32_t drain_needs;          /* as `result.needs`, while all others are up */
 	bool has_parts;                /* its pods have different parts of the data */
 	bool has_no_data;              /* that another workload doesn't have, too */
 	bool is_arbiter;               /* its pods vote, but have no data */
 	const struct workload *arbiter; /* of this workload, or NULL */
 	const struct quantity *requests; /* of each pod, if it is known how much room nodes have */
+	const struct yaml_node *requested_in; /* the specification that has them, or NULL */
+	bool has_unused_budget;        /* a budget that may be meant for it was reported */
 	bool has_host_ports;           /* two of its pods can't run on the same node */
 	bool is_kept_apart;            /* other pods can keep its pods from nodes */
 	const char *survive;           /* set for this workload, or NULL */
@@ -66,6 +99,9 @@ struct budget {
 	struct selector selector;
 	const char *min_available, *max_unavailable; /* "2", "50%", or NULL */
 	struct src_pos pos;            /* of that value; line 0: it is a default of an operator */
+	const struct yaml_node *written; /* the spec of a PodDisruptionBudget, or NULL */
+	bool is_fixed;                 /* its operator has no setting for it */
+	bool names_no_space;
 	const char *template;
 	size_t file;
 };
@@ -75,6 +111,7 @@ struct storage_class {
 	bool waits;                    /* for the first pod: WaitForFirstConsumer */
 	bool is_default;               /* for claims without a class */
 	bool is_redundant;             /* its disks can be used from several zones */
+	const struct yaml_node *topologies; /* allowedTopologies, or NULL */
 	size_t file;
 	const struct storage_class *next;
 };
@@ -82,7 +119,9 @@ struct storage_class {
 /* What changes the number of replicas of a workload. */
 struct autoscaler {
 	const char *kind, *name, *space;
-	uint32_t least;
+	bool names_no_space;
+	const char *least_key;         /* such as "minReplicas" */
+	uint32_t least, most;
 	size_t file;
 	const struct autoscaler *next;
 };
@@ -99,11 +138,26 @@ struct daemon_set {
 	const char *name;
 	struct pod_rules rules;
 	const struct quantity *requests;
+	const struct yaml_node *requested_in;
+	bool names_no_space;
 	size_t file;
+};
+
+#define JOB_LABEL "batch.kubernetes.io/job-name"
+
+enum pod_owner {
+	OWNER_UNKNOWN,     /* or they don't run for long enough to matter: they are never counted */
+	OWNER_NONE,        /* a single Pod */
+	OWNER_JOB,         /* they come and go */
+	OWNER_DAEMON_SET,
+	OWNER_REPLICA_SET,
 };
 
 /* Pods that belong to no workload, such as those of a DaemonSet. Selectors can match them. */
 struct other_pods {
+	const char *kind, *name;
+	enum pod_owner owner;
+	uint32_t pods;                 /* that run at once */
 	struct pod_rules rules;
 	size_t file;
 };
@@ -133,6 +187,7 @@ struct resource {
 	const struct yaml_node *node, *spec;
 	const char *kind, *version, *group; /* group: "apps" of the version "apps/v1" */
 	const char *name, *space;
+	bool names_no_space;           /* `space` is "default" then, which is only a guess */
 	const struct label *labels;
 	size_t file;
 };
@@ -148,6 +203,7 @@ struct manifests {
 	VEC(struct budget) budgets;
 	VEC(struct resource) operated; /* of operators; they refer to each other */
 	VEC(struct resource) unchecked; /* may get a note */
+	VEC(struct resource) claims, limit_ranges, secrets;
 	const struct storage_class *classes;
 	const struct autoscaler *autoscalers;
 	const struct jetstream_config *jetstream_configs;
@@ -180,6 +236,8 @@ static inline bool can_apply_to(const struct manifests *m, size_t file, const st
 
 /* ---- workloads.c ---- */
 
+/* Whether a workload may be installed in a namespace. `is_guess`: nobody has named that one. */
+bool may_be_in_space(const struct workload *w, const char *space, bool is_guess);
 /* 3 for the same file, 2 for files of one directory, else 1. */
 unsigned closeness(const struct manifests *m, size_t a, size_t b);
 
@@ -204,6 +262,11 @@ const struct quantity *requests_of(struct manifests *m, size_t file, const struc
 /* `spec` is that of a pod, or a mapping whose `resources` are for each pod. */
 void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec);
 struct placement_question question_of(struct manifests *m, const struct workload *w);
+/* Asks about another number of pods. */
+void resize_question(struct placement_question *q, const struct workload *w, uint32_t replicas);
+/* As find_worst_placement(), including what the workload's autoscaler can leave. */
+void place_workload(const struct placement_question *q, const struct workload *w,
+                    enum failure_level level, struct placement_answer *ret);
 /*
  * Whether its pods should restart in another domain after a failure. A member of a system that
  * votes should wait instead, because it would share a domain with another one.
@@ -217,6 +280,8 @@ static inline bool should_restart_elsewhere(const struct workload *w)
  * such as those of a StatefulSet, are not.
  */
 bool restarts_at_once(const struct workload *w);
+/* Whether such pods can stay on a failed node, or be placed there, because of a toleration. */
+bool tolerates_failure(const struct workload *w);
 
 /* ---- resources.c ---- */
 
@@ -238,17 +303,54 @@ bool is_operator_resource(const char *kind, const char *group);
 /* Adds the workloads and budgets of such a resource, once all files were read. */
 void read_operator_resource(const struct resource *r);
 
+/* ---- operators/kafka_topics.c ---- */
+
+/* Reports topics that can't lose a broker, once the brokers are checked. */
+void report_topics(struct manifests *m);
+
 /* ---- unknown_resources.c ---- */
 
 /* Whether a kustomization lists the file of a resource as a patch. */
 bool is_listed_patch(const struct resource *r);
-/* Adds a note that a resource is skipped as a patch. */
+/* Adds a note that a resource is skipped, because it is or looks like a patch. */
 void report_patch(const struct resource *r, const char *why);
+/* Adds a note that a resource is skipped. `why` and `hint` can be NULL. */
+void report_skipped(const struct resource *r, const char *why, const char *hint);
 /* Adds a note for a patch, or if a custom resource seems to create several pods. */
 void report_unchecked_resource(const struct resource *r);
+/* Whether a custom resource that isn't read seems to create pods in a namespace. */
+bool has_unread_pods(const struct manifests *m, const char *space);
+
+/* ---- refused_values.c ---- */
+
+/* Reports what the API server refuses in a rule. Returns false if the rule has no topologyKey. */
+bool check_rule_values(struct manifests *m, const struct workload *w, const struct domain_rule *d);
+/* The same for a budget. Returns whether the API server accepts it. */
+bool check_budget_values(struct manifests *m, const struct budget *b);
+
+/* ---- limit_ranges.c ---- */
+
+/* Gives containers without requests the defaults of their namespace, once scopes are known. */
+void apply_limit_ranges(struct manifests *m);
+
+/* ---- erasure_sets.c ---- */
+
+#define PARITY_VARIABLE "MINIO_STORAGE_CLASS_STANDARD"
+
+/* The copies of a MinIO pool. `class`: the value of that variable, or NULL. */
+struct data_copies erasure_set_of(struct arena *a, uint32_t servers, uint32_t drives,
+                                  const char *class);
+/* The value of that variable in a list `env`, or NULL. */
+const char *find_parity_variable(const struct yaml_node *env);
+/* Sets the copies of a workload whose containers name the servers and drives of MinIO. */
+void read_erasure_sets(struct arena *a, const struct yaml_node *pod_spec, struct workload *w);
 
 /* ---- selector_findings.c ---- */
 
+#define NAMESPACE_ADVICE "set metadata.namespace, or remove 'namespaces' from the anti-affinity"
+
+/* Whether a selector can't match the pods, also if an operator adds labels that are not known. */
+bool surely_differs(const struct selector *s, const struct workload *w);
 /* Checks budgets, and selectors that are about the pods of several workloads. */
 void report_all_pods(struct manifests *m);
 
@@ -268,9 +370,21 @@ void check_pool_groups(struct manifests *m);
 
 /* ---- requirements.c ---- */
 
-/* The widest level with at least three domains, unless a level is set. `survive`: or NULL. */
+/* A zone if there are three or more, else a node, unless a level is set. `survive`: or NULL. */
 enum failure_level find_required_level(const struct manifests *m, const char *survive,
                                        uint32_t replicas);
+/* Sets the system and the failure that `.faultline.yaml` has for a workload. */
+void apply_workload_settings(const struct manifests *m, struct workload *w);
+/*
+ * How many pods must be outside of a failed domain if the workload had `replicas`. For
+ * FAILURE_OF_NOTHING: how many must be up while any others are evicted.
+ */
+uint32_t pods_needed(const struct manifests *m, const struct workload *w, uint32_t replicas,
+                     enum failure_level level);
+/* Whether the settings of its system let it lose no pod, however many it has. */
+bool has_no_spare_copy(const struct workload *w);
+/* Whether it survives each failure that leaves enough pods, whichever of them have which data. */
+bool needs_only_pods(const struct workload *w, uint32_t replicas, enum failure_level level);
 /* Sets what a workload must survive, and how many pods it needs. */
 void find_requirements(struct manifests *m, struct workload *w);
 
@@ -282,6 +396,13 @@ struct diag *add_manifest_finding(struct manifests *m, const struct workload *w,
                                   enum severity severity, struct src_pos pos, const char *fmt, ...);
 /* Returns whether the pods of a workload have data that is lost with all of them. */
 bool has_data(const struct workload *w);
+/*
+ * Sets the hint of a finding about a workload. Findings whose hints differ only in its selector
+ * have the same cause. `advice`: or NULL.
+ */
+void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice);
+/* " (min.insync.replicas 2 of 3 replicas)": the setting that decides how many pods it needs. */
+const char *reason_of_need(struct arena *a, const struct workload *w);
 void report_workload(struct manifests *m, struct workload *w);
 void report_unknown_system(struct manifests *m, const struct workload *w);
 
@@ -317,8 +438,14 @@ void find_system_by_image(struct workload *w, const struct yaml_node *pod_spec);
 
 /* ---- volumes.c ---- */
 
-/* Finds out where the volumes of a workload keep its pods. */
-void find_volume_scope(const struct manifests *m, struct workload *w);
+/* Finds out where the volumes of a workload keep its pods, and adds the rules that follow. */
+void find_volume_scope(struct manifests *m, struct workload *w);
+
+/*
+ * Disks that exist before their pods are spread over all zones. If their class excludes some, they
+ * count as disks that wait, which may be in any of the others. Call it once zones have their names.
+ */
+void limit_early_disks(const struct manifests *m, struct workload *w);
 
 /* Where the disks of its pods keep them. A disk of an unknown class is in a zone. */
 enum volume_scope scope_of_disks(const struct manifests *m, const struct workload *w);
@@ -340,6 +467,8 @@ void check_workload_keys(const struct resource *r, const struct yaml_node *pod);
 
 /* Sets how many pods of other workloads each rule counts, once scopes are known. */
 void count_other_pods(struct manifests *m);
+/* Adds labels to the selector of each workload until it matches no other pods, if possible. */
+void narrow_selectors(struct manifests *m);
 
 /* ---- budget_findings.c ---- */
 
@@ -351,7 +480,9 @@ struct pod_index;
  */
 void check_budget(struct manifests *m, struct pod_index *index, const struct budget *b,
                   const uint32_t *covering);
-/* A budget without pods, for the workloads of its namespace that have no other one. */
+/* Adds a note for each quorum that no budget protects. */
+void report_missing_budgets(struct manifests *m, const uint32_t *covering);
+/* Reports a budget without pods. */
 void check_unused_budget(struct manifests *m, struct pod_index *index,
                          const struct budget *b, const uint32_t *covering);
 
@@ -363,10 +494,25 @@ void check_unused_budget(struct manifests *m, struct pod_index *index,
  */
 const char *selector_text(const struct selector *selector, struct arena *a);
 /*
- * " (usually topologySpreadConstraints in values.yaml)": where users of a Helm chart set spread
- * constraints, because they can't change its templates. Empty without a chart.
+ * What follows a change that lets `replicas` pods survive a failure of the level: "; any zone may
+ * then fail" if that is certain, and what to do about disks that exist.
  */
-const char *values_key(const struct workload *w, struct arena *a);
+const char *promise_text(struct manifests *m, const struct workload *w, uint32_t replicas,
+                         enum failure_level level);
+/* Why no rule lets so many pods survive, with what to change instead; or NULL if one may. */
+const char *explain_too_few_domains(struct manifests *m, const struct workload *w,
+                                    uint32_t replicas, enum failure_level level);
+/*
+ * ", in place of the existing one" if the API server would refuse one more required constraint for
+ * the key. Otherwise empty.
+ */
+const char *replacement_text(const struct workload *w, const char *key);
+/* The minDomains that keeps `pods` from gathering while a domain of the level is gone. */
+uint32_t choose_min_domains(const struct manifests *m, const struct pod_rules *rules, uint32_t pods,
+                            enum failure_level level);
+/* The number of domains of the level in which the pods can run. */
+uint32_t count_open_domains(const struct cluster *c, const struct pod_rules *rules,
+                            enum failure_level level);
 
 /* The spread constraint that a remedy changes, or NULL. */
 const struct domain_rule *find_constraint(const struct workload *w);
@@ -376,6 +522,10 @@ const struct domain_rule *find_constraint(const struct workload *w);
  */
 const char *exclude_other_pods(struct manifests *m, const struct workload *w,
                                enum failure_level level);
+/* Whether a workload that names no namespace survives in one that its anti-affinity lists. */
+bool survives_in_listed_namespace(struct manifests *m, const struct workload *w);
+/* What to change so that its pods don't gather while a zone is gone, or NULL. */
+const char *prevent_gathering(struct manifests *m, const struct workload *w);
 /* What to change so that a workload survives what it must, or NULL. Texts belong to the arena. */
 const char *choose_remedy(struct manifests *m, const struct workload *w);
 
@@ -392,6 +542,8 @@ struct pod_rules common_rules(struct arena *a, const struct pod_rules *own,
                               const struct workload *other);
 /* Finds the arbiters of all workloads. */
 void find_arbiters(struct manifests *m);
+/* A selector for the pods of a workload and of its arbiter. Empty if they share no label. */
+struct selector selector_with_arbiter(struct arena *a, const struct workload *w);
 /* Whether it survives with its arbiter if these rules are about the pods of both. */
 bool survives_with_arbiter(struct manifests *m, const struct workload *w,
                            const struct pod_rules *rules);

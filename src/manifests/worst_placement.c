@@ -12,7 +12,7 @@ static uint32_t most_shown(const struct cluster *c, const uint32_t *pods, enum f
 	uint32_t *in_domain = xcalloc(c->nodes.len + 1, sizeof(*in_domain)), most = 0;
 
 	for (size_t i = 0; i < c->nodes.len; i++) {
-		size_t domain = level == FAILURE_OF_ZONE ? c->nodes.at[i].zone : i;
+		size_t domain = domain_of_node(c, i, level);
 
 		in_domain[domain] += pods[i];
 		most = in_domain[domain] > most ? in_domain[domain] : most;
@@ -91,8 +91,9 @@ static void answer_question(const struct placement_question *q, const struct pod
 	*ret = (struct placement_answer){.pods = xcalloc(n, sizeof(*ret->pods))};
 	limit_placements(q, filter, level, ret);
 	/* without rules, all pods can be on one node, and the limits are exact */
-	if ((filter->nrules || q->volumes_first) &&
+	if ((filter->nrules || q->volumes_first) && !(q->accepts_limits && ret->exact) &&
 	    search_unless_crowded(q, filter, level, &searched)) {
+		searched.stuck |= ret->stuck;
 		free(ret->pods);
 		*ret = searched;
 		ret->exact = true;
@@ -115,7 +116,7 @@ void find_worst_placement(const struct placement_question *q, enum failure_level
 	}
 	/* Adds everything that the answer depends on. */
 	const uint32_t numbers[] = {q->replicas, q->needs, q->surge, q->unavailable, q->volumes,
-	                            q->volumes_first, level};
+	                            q->volumes_first, q->keeps_old_pods, q->accepts_limits, level};
 
 	sb_addn(&question, (const char *)numbers, sizeof(numbers));
 	describe_rules(&filter, &question);
@@ -133,4 +134,87 @@ void find_worst_placement(const struct placement_question *q, enum failure_level
 	vec_push(&q->cache->all, (struct cached_placement){
 		xstrndup(sb_text(&question), question.len), question.len, copy_answer(q, ret),
 	});
+}
+
+/* ---- scaling down ---- */
+
+/* Keeps `n` pods of a placement: as many as possible in its fullest domain of the level. */
+static void keep_fullest(const struct cluster *c, uint32_t *pods, uint32_t n,
+                         enum failure_level level)
+{
+	CLEANUP(free_pointer) uint32_t *in_domain = xcalloc(c->nodes.len + 1, sizeof(*in_domain));
+	size_t fullest = 0;
+
+	for (size_t i = 0; i < c->nodes.len; i++) {
+		size_t domain = domain_of_node(c, i, level);
+
+		in_domain[domain] += pods[i];
+		if (in_domain[domain] > in_domain[fullest])
+			fullest = domain;
+	}
+	uint32_t inside = in_domain[fullest] < n ? in_domain[fullest] : n, outside = n - inside;
+	for (size_t i = 0; i < c->nodes.len; i++) {
+		uint32_t *left = domain_of_node(c, i, level) == fullest ? &inside : &outside;
+
+		pods[i] = pods[i] < *left ? pods[i] : *left;
+		*left -= pods[i];
+	}
+}
+
+void add_scale_down(const struct placement_question *q, const struct placement_question *peak,
+                    enum failure_level level, struct placement_answer *answer)
+{
+	struct placement_answer at_peak;
+
+	find_worst_placement(peak, level, &at_peak);
+	keep_fullest(q->cluster, at_peak.pods, q->replicas, level);
+	for (enum failure_level l = 0; l < FAILURE_LEVELS; l++) {
+		uint32_t worst = at_peak.worst[l] < q->replicas ? at_peak.worst[l] : q->replicas;
+
+		if (worst <= answer->worst[l])
+			continue;
+		bool is_shown = most_shown(q->cluster, at_peak.pods, l) == worst;
+		answer->worst[l] = worst;
+		answer->exact &= at_peak.exact || is_shown;
+		answer->scaled_down[l] = !answer->fails[l] && q->replicas - worst < q->needs;
+		answer->fails[l] |= answer->scaled_down[l];
+		if (l == level) {
+			memcpy(answer->pods, at_peak.pods, q->cluster->nodes.len * sizeof(*answer->pods));
+			answer->shown = is_shown;
+		}
+	}
+	free(at_peak.pods);
+}
+
+/* ---- a whole zone leaves ---- */
+
+static bool gathers_without(const struct placement_question *q, uint32_t zone)
+{
+	CLEANUP(pod_filter_release) struct pod_filter filter;
+
+	pod_filter_init(&filter, q->cluster, q->rules);
+	pod_filter_remove_zone(&filter, zone);
+	CLEANUP(free_pointer) uint32_t *limits = first_domain_limits(q, &filter, FAILURE_OF_ZONE);
+	for (uint32_t i = 0; i < filter.nzones; i++)
+		if (q->replicas - limits[i] < q->needs)
+			return true;
+	return false;
+}
+
+/* It makes no difference to a zone which other one is gone, so two of them are enough to try. */
+bool gathers_without_zone(const struct placement_question *q)
+{
+	uint32_t tried = NO_DOMAIN;
+
+	VEC_EACH(node, &q->cluster->nodes) {
+		if (node->zone == tried || !q->cluster->zones.at[node->zone] ||
+		    !node_is_open(q->rules, node))
+			continue;
+		if (gathers_without(q, node->zone))
+			return true;
+		if (tried != NO_DOMAIN)
+			break;
+		tried = node->zone;
+	}
+	return false;
 }

@@ -2,8 +2,8 @@
  * worst_placement - the worst placement of a workload that the rules of Kubernetes permit.
  *
  * Pods are first placed in any order and on any node that the scheduler accepts. After that, nodes
- * leave and return one at a time, and Deployments are updated. A placement that can result from
- * this is permitted.
+ * leave and return one at a time, Deployments are updated, and autoscalers add and remove pods. A
+ * placement that can result from this is permitted.
  */
 #ifndef MANIFESTS_WORST_PLACEMENT_P_H
 #define MANIFESTS_WORST_PLACEMENT_P_H
@@ -25,6 +25,8 @@ struct placement_question {
 	uint32_t replicas;
 	uint32_t needs;            /* pods that must be up */
 	uint32_t surge, unavailable; /* of a rolling update; both 0: there is none */
+	bool keeps_old_pods;       /* until all new ones run, as a blue-green update does */
+	bool accepts_limits;       /* skips the search if an example reaches the upper limits */
 	enum volume_scope volumes;
 	bool volumes_first;        /* they exist before the pods, without regard to their rules */
 };
@@ -33,9 +35,11 @@ struct placement_answer {
 	uint32_t first[FAILURE_LEVELS], worst[FAILURE_LEVELS]; /* the most pods in one domain */
 	bool pending;              /* some first placement leaves pods without a node */
 	uint32_t fewest;           /* pods with a node in any first placement */
+	bool stuck;                /* an update can wait for ever, because no node accepts a new pod */
 	bool fails[FAILURE_LEVELS]; /* too few pods stay up when one domain fails */
 	bool exact;                /* false: `worst` is an upper limit, and `fails` follows from it */
 	uint32_t *pods;            /* [node of the cluster]: an example of the worst, malloc'ed */
+	bool scaled_down[FAILURE_LEVELS]; /* it fails only after an autoscaler has removed pods */
 	bool shown;                /* the example reaches `worst`, and fails if `fails` is set */
 };
 
@@ -60,11 +64,26 @@ void placement_cache_release(struct placement_cache *cache);
 void find_worst_placement(const struct placement_question *q, enum failure_level level,
                           struct placement_answer *ret);
 
+/*
+ * Adds to an answer what can be left when an autoscaler goes back from the pods of `peak` to those
+ * of `q`. Any of them can be left, because controllers ignore zones when they remove pods.
+ */
+void add_scale_down(const struct placement_question *q, const struct placement_question *peak,
+                    enum failure_level level, struct placement_answer *answer);
+/*
+ * Whether too many pods may gather in one zone while another one has no nodes. They stay there when
+ * it returns.
+ */
+bool gathers_without_zone(const struct placement_question *q);
+
 /* ---- placement_limits.c: upper limits for a large one ---- */
 
 /* The most pods in each domain of the level, to be freed. */
 uint32_t *domain_limits(const struct placement_question *q, const struct pod_filter *filter,
                         enum failure_level level);
+/* The same when the pods are first scheduled. */
+uint32_t *first_domain_limits(const struct placement_question *q, const struct pod_filter *filter,
+                              enum failure_level level);
 void limit_placements(const struct placement_question *q, const struct pod_filter *filter,
                       enum failure_level level, struct placement_answer *ret);
 

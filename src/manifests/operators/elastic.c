@@ -68,6 +68,7 @@ static void read_elastic_set(const struct resource *r, const struct yaml_node *s
 	set_requests(r, w, yaml_get(template, "spec"));
 	set_system(w, "elasticsearch", masters ? NEEDS_MAJORITY : has_data ? NEEDS_DATA : NEEDS_ONE,
 	           "podTemplate.spec of the node set");
+	w->has_no_data = !masters && !has_data;
 	w->count_key = "count";
 	w->task = describe_task(r, set);
 	w->part_of = r->name;

@@ -12,6 +12,7 @@ static const struct {
 } kinds[] = {
 	{"KafkaNodePool", STRIMZI, "storage", read_kafka_pool},
 	{"Kafka", STRIMZI, NULL, read_kafka},
+	{"KafkaTopic", STRIMZI, NULL, NULL}, /* it is read with its brokers */
 	{"Cluster", "postgresql.cnpg.io", "storage", read_postgres},
 	{"EtcdCluster", "etcd.aenix.io", NULL, read_aenix_etcd},
 	{"EtcdCluster", "operator.etcd.io", "version", read_etcd},
@@ -20,6 +21,7 @@ static const struct {
 	{"RabbitmqCluster", "rabbitmq.com", NULL, read_rabbitmq},
 	{"TidbCluster", "pingcap.com", NULL, read_tidb},
 	{"CrdbCluster", "crdb.cockroachlabs.com", NULL, read_cockroach},
+	{"Tenant", "minio.min.io", "pools", read_minio_tenant},
 	{"CephCluster", ROOK, NULL, read_ceph_cluster},
 	{"CephBlockPool", ROOK, NULL, read_ceph_pool},
 	{"CephFilesystem", ROOK, NULL, read_ceph_filesystem},
@@ -44,7 +46,7 @@ void read_operator_resource(const struct resource *r)
 			continue;
 		if (k->required && !yaml_get(r->spec, k->required))
 			report_missing_key(r, k->required);
-		else
+		else if (k->read)
 			k->read(r);
 	}
 	/* Annotations of a resource are about all of its workloads, from number `first` on. */

@@ -55,6 +55,13 @@ void divide_evenly(const struct resource *r, struct workload *w, const char *key
 bool is_closer(const struct resource *r, const struct resource *best,
                const struct resource *pool);
 
+/* ---- kafka_topics.c ---- */
+
+/* The closest Kafka resource of a node pool or a topic, or NULL. */
+const struct resource *find_kafka(const struct resource *part);
+/* The copies of the topics of a cluster that can lose the fewest brokers. `kafka`: or NULL. */
+struct data_copies weakest_topics(const struct resource *kafka);
+
 /* ---- the readers of resources, in a file for each operator ---- */
 
 void read_ceph_cluster(const struct resource *r);
@@ -64,6 +71,7 @@ void read_ceph_filesystem(const struct resource *r);
 void read_ceph_store(const struct resource *r);
 void read_kafka(const struct resource *r);
 void read_kafka_pool(const struct resource *r);
+void read_minio_tenant(const struct resource *r);
 void read_tidb(const struct resource *r);
 void read_postgres(const struct resource *r);
 void read_aenix_etcd(const struct resource *r);

@@ -5,25 +5,12 @@
 #include "manifests/operators/operators_p.h"
 #include "manifests/workloads_p.h"
 
-/* The closest one, because staging and production can have clusters of the same name. */
-static const struct resource *find_kafka(const struct resource *pool, const char *cluster)
-{
-	const struct resource *found = NULL;
-
-	VEC_EACH(r, &pool->m->operated)
-		if (cluster && !strcmp(r->kind, "Kafka") && !strcmp(r->group, STRIMZI) &&
-		    !strcmp(r->name, cluster) && !strcmp(r->space, pool->space) &&
-		    is_closer(r, found, pool))
-			found = r;
-	return found;
-}
-
 /* Whether a cluster has a node pool; with the role, unless that is NULL. */
 static bool has_kafka_pool(const struct resource *kafka, const char *role)
 {
 	VEC_EACH(r, &kafka->m->operated)
 		if (!strcmp(r->kind, "KafkaNodePool") && !strcmp(r->group, STRIMZI) &&
-		    find_kafka(r, label_value(r->labels, "strimzi.io/cluster")) == kafka &&
+		    find_kafka(r) == kafka &&
 		    (!role || has_item(yaml_get(r->spec, "roles"), role)))
 			return true;
 	return false;
@@ -59,10 +46,31 @@ static void add_racks(const struct resource *r, struct workload *w, const struct
 	keep_apart(r, w, has_key.key, false, key->pos);
 }
 
+/* Pools with and without controllers are checked apart, but their brokers share the topics. */
+static bool has_mixed_brokers(const struct resource *kafka)
+{
+	bool seen[2] = {false, false}; /* by whether they are controllers, too */
+
+	VEC_EACH(r, &kafka->m->operated) {
+		const struct yaml_node *roles = yaml_get(r->spec, "roles");
+
+		if (!strcmp(r->kind, "KafkaNodePool") && has_item(roles, "broker") && find_kafka(r) == kafka)
+			seen[has_item(roles, "controller")] = true;
+	}
+	return seen[0] && seen[1];
+}
+
+static void set_topics(struct workload *w, const struct resource *kafka)
+{
+	w->data = weakest_topics(kafka);
+	if (kafka && has_mixed_brokers(kafka) && !has_no_spare_copy(w))
+		w->data = (struct data_copies){.system = "kafka", .quorum = 1};
+}
+
 void read_kafka_pool(const struct resource *r)
 {
 	const char *cluster = label_value(r->labels, "strimzi.io/cluster");
-	const struct resource *kafka = find_kafka(r, cluster);
+	const struct resource *kafka = find_kafka(r);
 	const struct yaml_node *kafka_spec = kafka ? yaml_get(kafka->spec, "kafka") : NULL;
 	const struct yaml_node *own_template = yaml_get(r->spec, "template");
 	const struct yaml_node *common = yaml_get(kafka_spec, "template");
@@ -89,6 +97,8 @@ void read_kafka_pool(const struct resource *r)
 	set_system(w, controls ? "kraft" : "kafka", controls ? NEEDS_MAJORITY : NEEDS_DATA,
 	           own_template || !common ? "spec.template.pod" :
 	                                     "a copy of the Kafka resource's template in spec.template.pod");
+	if (has_item(yaml_get(r->spec, "roles"), "broker"))
+		set_topics(w, kafka);
 	w->part_of = cluster;
 	w->task = controls ? "controller" : "broker";
 	w->group_selector = selector_for(r, group, COUNT_OF(group));
@@ -116,6 +126,8 @@ static void read_kafka_part(const struct resource *r, const char *part, const ch
 	add_racks(r, w, spec);
 	set_requests(r, w, spec);
 	set_system(w, system, need, arena_printf(&r->m->arena, "spec.%s.template.pod", part));
+	if (need == NEEDS_DATA)
+		set_topics(w, r);
 }
 
 /*

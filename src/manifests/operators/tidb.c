@@ -1,4 +1,7 @@
 /* tidb - clusters of the TiDB operator */
+#include <stdlib.h>
+#include <string.h>
+
 #include "base/mem.h"
 #include "manifests/operators/operators_p.h"
 #include "manifests/workloads_p.h"
@@ -16,6 +19,41 @@ static const struct yaml_node *find_value(const struct resource *r, const struct
 	const struct yaml_node *own = yaml_get(part, key);
 
 	return own && own->first ? own : yaml_get(r->spec, key);
+}
+
+#define COPIES_KEY "max-replicas"
+
+/* The value of that key in a TOML text, such as "3\n...", or NULL. */
+static const char *find_copies_in_toml(const char *text)
+{
+	for (const char *at = text; (at = strstr(at, COPIES_KEY)); at += strlen(COPIES_KEY)) {
+		const char *before = at, *after = at + strlen(COPIES_KEY);
+
+		while (before > text && !strchr("\n#", before[-1]))
+			before--;
+		after += strspn(after, "\"' \t");
+		if (*after == '=' && (before == text || before[-1] == '\n'))
+			return after + 1;
+	}
+	return NULL;
+}
+
+/* PD has the number of copies of each region. Its configuration is TOML or a mapping. */
+static struct data_copies read_copies(const struct resource *r)
+{
+	const struct yaml_node *config = yaml_path(r->spec, "pd.config");
+	const char *text = yaml_text(config) ? find_copies_in_toml(config->text) :
+	                                       yaml_text(yaml_path(config, "replication." COPIES_KEY));
+	unsigned long copies = text ? strtoul(text, NULL, 10) : 0;
+
+	if (!copies || copies > MOST_REPLICAS)
+		return (struct data_copies){0};
+	return (struct data_copies){
+		.system = "tikv", .copies = (uint32_t)copies, .quorum = (uint32_t)copies / 2 + 1,
+		.source = arena_printf(&r->m->arena, COPIES_KEY " = %lu", copies),
+		.remedy = copies < 3 ? "set " COPIES_KEY " = 3 in spec.pd.config, or with pd-ctl if it already "
+		                       "runs" : NULL,
+	};
 }
 
 static void read_part(const struct resource *r, size_t number)
@@ -48,6 +86,8 @@ static void read_part(const struct resource *r, size_t number)
 		}
 	set_system(w, parts[number].system, parts[number].need, arena_printf(a, "spec.%s", name));
 	w->completes_spread = true;
+	if (!strcmp(name, "tikv"))
+		w->data = read_copies(r);
 }
 
 void read_tidb(const struct resource *r)

@@ -298,6 +298,21 @@ static void add_entry(struct printer *p, const struct diag *const *findings, siz
 	add_notes(p, "help", &hints, all.all.at[0].services.len);
 }
 
+/* Prints the first of several findings with a stated cause, and a line for each of the others. */
+static void add_listed_entry(struct printer *p, const struct diag *const *findings, size_t n)
+{
+	add_entry(p, findings, 1);
+	ARRAY_EACH(d, findings + 1, n - 1) {
+		CLEANUP(sb_release) struct strbuf line = {0};
+
+		sb_add_phrase(&line, NULL, "'{text %s}' in line %u", (*d)->service ? (*d)->service : "",
+		              (*d)->pos.line);
+		if ((*d)->variant)
+			sb_addf(&line, ", with %s", (*d)->variant);
+		add_note_line(p, "also", sb_text(&line));
+	}
+}
+
 static void end_entries(struct printer *p, FILE *out, const struct diag_list *diags)
 {
 	if (diags->dropped) {
@@ -331,7 +346,10 @@ void diagnostics_text_by_cause(FILE *out, const struct source *source,
 
 	finding_entries_arrange(diags, &entries);
 	VEC_EACH(end, &entries.ends) {
-		add_entry(&p, entries.findings.at + begin, *end - begin);
+		if (entries.findings.at[begin]->cause)
+			add_listed_entry(&p, entries.findings.at + begin, *end - begin);
+		else
+			add_entry(&p, entries.findings.at + begin, *end - begin);
 		begin = *end;
 	}
 	end_entries(&p, out, diags);

@@ -32,6 +32,21 @@ static void add_room_row(struct rows_out *rows, const char *failure, const struc
 		value_null(v - 3);
 }
 
+/* Says after which failures pods wait for their disks. */
+static void print_waiting(FILE *out, const struct room_report *room)
+{
+	bool waits[FAILURE_LEVELS] = {0};
+
+	ARRAY_EACH(a, room->all, room->n)
+		if (a->level < FAILURE_LEVELS)
+			waits[a->level] |= a->waits_for_disks;
+	if (waits[FAILURE_OF_HOST] || waits[FAILURE_OF_ZONE])
+		fprintf(out, "not counted: pods that wait for their disks until a failed %s returns\n",
+		        waits[FAILURE_OF_HOST] ? "zone or node" : "zone");
+	if (room->stateful)
+		fputs("StatefulSets replace a pod only after its failed Node is deleted\n", out);
+}
+
 void room_text(FILE *out, const char *file, const struct room_report *room)
 {
 	print_phrase(out, NULL, "{file %s}", file);
@@ -43,6 +58,10 @@ void room_text(FILE *out, const char *file, const struct room_report *room)
 	add_room_row(&rows, "any zone", worst_room(room, FAILURE_OF_ZONE));
 	add_room_row(&rows, "any node", worst_room(room, FAILURE_OF_HOST));
 	rows_done(&rows);
+	print_waiting(out, room);
+	if (room->tolerating)
+		fprintf(out, "pods that tolerate a failed node, and may stay on it or return to it: %u\n",
+		        room->tolerating);
 	if (room->nodes_down)
 		fprintf(out, "nodes that aren't ready, and count as failed: %u\n", room->nodes_down);
 	if (room->without_requests)
@@ -61,7 +80,8 @@ void room_json(struct json *j, const struct room_report *room)
 	json_open_array(j, "room");
 	ARRAY_EACH(a, room->all, room->n)
 		json_add(j, "{level: %s, domain: ?%s, room: %s, pending: %u, short: ?%s, cpu: %g, "
-		         "memory: %g}", levels[a->level], a->domain, room_words[a->room], a->pending,
-		         a->lacks, a->used[0], a->used[1]);
+		         "memory: %g, waits_for_disks: !%d}", levels[a->level], a->domain,
+		         room_words[a->room], a->pending, a->lacks, a->used[0], a->used[1],
+		         a->waits_for_disks);
 	json_close(j);
 }

@@ -32,6 +32,8 @@ static bool have_same_cause(const struct diag *a, const struct diag *b)
 {
 	bool same_hint = is_same_text(a->hint, b->hint), same_code = !strcmp(a->code, b->code);
 
+	if (a->cause || b->cause)
+		return same_code && a->severity == b->severity && is_same_text(a->cause, b->cause);
 	if (a->severity != b->severity || a->also.line || b->also.line || !has_same_domains(a, b) ||
 	    !is_same_text(a->label, b->label) || !is_same_text(a->rule, b->rule))
 		return false;

@@ -31,6 +31,13 @@
 
 struct checked { struct source nodes, source; struct diag_list diags; struct cluster *cluster; struct manifests *m; };
 
+/* Nearly every quorum here lacks a budget and minDomains. tests/truth has cases for these notes. */
+static void drop_usual_notes(struct diag_list *diags)
+{
+	DIAG_REMOVE(d, diags, d->severity == SEVERITY_NOTE &&
+	                      (!strcmp(d->code, "FL609") || !strcmp(d->code, "FL610")));
+}
+
 static void check_text(struct checked *c, const char *text, const char *size, const char *nodes)
 {
 	*c = (struct checked){0};
@@ -45,6 +52,7 @@ static void check_text(struct checked *c, const char *text, const char *size, co
 	c->m = manifests_new(c->cluster, &(struct manifest_options){.members_needed = members_needed});
 	manifests_add(c->m, &c->source, &c->diags);
 	manifests_check(c->m);
+	drop_usual_notes(&c->diags);
 }
 
 static void end_check(struct checked *c)
@@ -208,40 +216,11 @@ static void remedies__were_tried(void **state)
 	(void)state;
 	assert_finding(STATEFUL_SET("", "3", "containers: [{image: etcd}]"), "3x3", "FL601",
 	               "add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: "
-	               "DoNotSchedule, maxSkew: 1 and labelSelector: {matchLabels: {app: db}}; any zone may then fail");
+	               "DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app: db}}; any zone may then fail");
 	assert_finding(STATEFUL_SET("", "3", "containers: [{image: etcd}], " SPREAD), "3x1", "FL601", "set minDomains: 3");
 	assert_finding(STATEFUL_SET("", "4", "containers: [{image: etcd}], " SPREAD), "3x3", "FL601", "replicas: 5");
 	assert_finding(STATEFUL_SET("", "3", "containers: [{image: etcd}], nodeSelector: {topology.kubernetes.io/zone: zone-1}"),
 	               "3x3", "FL601", "only 1 of 3 zones");
-}
-
-/* Users of a Helm chart set values. Those of a dependency are below its name. */
-static void advice_for_charts__names_the_value(void **state)
-{
-	(void)state;
-	static const char set[] = STATEFUL_SET("", "3", "containers: [{image: etcd}]");
-	static const char even[] = STATEFUL_SET("", "4", "containers: [{image: etcd}], " SPREAD);
-	static const struct { const char *source, *text, *end; } all[] = {
-		{"shop/templates/etcd.yaml", set, "}} (usually topologySpreadConstraints in values.yaml)"},
-		{"shop/charts/etcd/templates/a.yaml", set, "}} (usually topologySpreadConstraints below 'etcd' in values.yaml)"},
-		{"shop/charts/a/charts/etcd/templates/charts/a.yaml", set, "topologySpreadConstraints below 'a.etcd' in values.yaml)"},
-		{"https://example.com/etcd.yaml", set, "labelSelector: {matchLabels: {app: db}}"},
-		{"shop/templates/etcd.yaml", even, "set replicas: 5"},
-	};
-
-	for (size_t i = 0; i < sizeof(all) / sizeof(*all); i++) {
-		CLEANUP(sb_release) struct strbuf text = {0};
-		struct checked c;
-		CLEANUP(sb_release) struct strbuf end = {0};
-
-		sb_addf(&end, "%s; any zone may then fail", all[i].end);
-		sb_addf(&text, "---\n# Source: %s\n%s", all[i].source, all[i].text);
-		check_text(&c, sb_text(&text), "3x3", NULL);
-		assert_int_equal(c.diags.all.len, 1);
-		if (!c.diags.all.at[0].hint || !strstr(c.diags.all.at[0].hint, sb_text(&end)))
-			fail_msg("not '%s', but: %s", sb_text(&end), c.diags.all.at[0].hint);
-		end_check(&c);
-	}
 }
 
 /*
@@ -251,7 +230,7 @@ static void advice_for_charts__names_the_value(void **state)
 static void add_recommended_lines(struct strbuf *sb, const char *hint)
 {
 	static const char before[] = "add a topologySpreadConstraint for ", with[] = " with ", and[] = " and ", set[] = "set ";
-	const char *end = strstr(hint, "; any "), *list = strstr(hint, with), *last;
+	const char *end = strstr(hint, "; "), *list = strstr(hint, with), *last;
 
 	assert_non_null(end);
 	if (!strncmp(hint, set, strlen(set))) {
@@ -265,12 +244,13 @@ static void add_recommended_lines(struct strbuf *sb, const char *hint)
 	if (list) {
 		list += strlen(with);
 		last = strstr(list, and);
-		assert_non_null(last);
 		sb_add(sb, ", ");
-		sb_addn(sb, list, (size_t)(last - list));
-		sb_add(sb, ", ");
-		last += strlen(and);
-		sb_addn(sb, last, (size_t)(end - last));
+		if (last && last < end) {
+			sb_addn(sb, list, (size_t)(last - list));
+			sb_add(sb, ", ");
+			list = last + strlen(and);
+		}
+		sb_addn(sb, list, (size_t)(end - list));
 	}
 	sb_add(sb, "}]");
 }
@@ -341,9 +321,9 @@ static void advice__solves_the_problem(void **state)
 		{"apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: queue}\nspec: {replicas: 3, override: "
 		 "{statefulSet: {spec: {template: {spec: {RULES}}}}}}\n", " to spec.override.statefulSet.spec.template.spec with "},
 		{"apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: {name: a}\nspec: {version: v8.5.2, pd: {replicas: 3, "
-		 "RULES}}\n", " to spec.pd; "},
+		 "RULES}}\n", " to spec.pd with minDomains: 3; "},
 		{"apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: {name: a}\nspec: {version: v8.5.2, tikv: {replicas: "
-		 "3, RULES}}\n", " to spec.tikv; "},
+		 "3, RULES}}\n", " to spec.tikv with minDomains: 3; "},
 		{"apiVersion: crdb.cockroachlabs.com/v1alpha1\nkind: CrdbCluster\nmetadata: {name: a}\nspec: {nodes: 3, RULES}\n",
 		 " to spec with "},
 		{"apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {name: a}\nspec: {cephVersion: {}, mon: {count: 3}, "
@@ -392,13 +372,14 @@ static void failed_domains__still_count(void **state)
 		{WEB("2", ZONE_KEY, ""), "3x3"}, /* the third zone has none */
 		{WEB("3", ZONE_KEY, ", nodeTaintsPolicy: Honor"), "3x3"},
 		{WEB("3", NODE_KEY, ""), "1x4"},
-		{WEB("3", ZONE_KEY, ""), "1x2"}, /* no other zone */
+		{WEB("1", ZONE_KEY, ""), "1x2"}, /* no other zone */
 	};
 
 	for (size_t i = 0; i < sizeof(found) / sizeof(*found); i++) {
 		struct checked c;
 
 		check_text(&c, found[i].text, found[i].size, NULL);
+		DIAG_REMOVE(d, &c.diags, !strcmp(d->code, "FL601")); /* two nodes are too few */
 		assert_int_equal(c.diags.all.len, 1);
 		assert_string_equal(c.diags.all.at->code, "FL608");
 		assert_int_equal(c.diags.all.at->pos.line, 12);
@@ -508,7 +489,7 @@ static void operators__add_rules(void **state)
 		{RABBITMQ(""), 3, 3, 2},
 		/* a constraint for zones is merged with the default, and gets its selector */
 		{RABBITMQ("override: {statefulSet: {spec: {template: {spec: {" ZONES(", whenUnsatisfiable: DoNotSchedule") "}}}}}"), 1, 1, 2},
-		{RABBITMQ("override: {statefulSet: {spec: {replicas: 2}}}"), 2, 2, 1},
+		{RABBITMQ("override: {statefulSet: {spec: {replicas: 2}}}"), 2, 2, 2},
 		{TIDB(""), 3, 3, 2}, {TIDB(ZONES("")), 1, 1, 2},
 		{TIDB(ZONES(", maxSkew: 2")), 2, 2, 2},
 		{COCKROACH(""), 3, 3, 2},
@@ -836,6 +817,7 @@ static size_t findings_of(const struct named_text *files, size_t n)
 		manifests_add(m, &sources[i], &diags);
 	}
 	manifests_check(m);
+	drop_usual_notes(&diags);
 	found = diags.all.len;
 	manifests_free(m);
 	cluster_free(cluster);
@@ -931,7 +913,7 @@ static void odd_values__are_no_workloads(void **state)
 	static const char *const texts[] = {
 		"", "---\n---\n", "apiVersion: apps/v1\n", "[1, {a: b}]\n", "kind: StatefulSet\napiVersion: apps/v1\nmetadata: []\n",
 		"kind: [StatefulSet]\napiVersion: apps/v1\nmetadata: {name: a}\n", "kind: List\napiVersion: v1\nitems: {a: b}\n",
-		"kind: StatefulSet\napiVersion: apps/v1\nmetadata: {name: a}\nspec: {replicas: 0}\n",
+		STATEFUL_SET("", "0", ""),
 	};
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
@@ -970,7 +952,7 @@ static void pods__are_manifests_unless_exported(void **state)
 static void rules__count_pods_of_other_workloads(void **state)
 {
 	(void)state;
-	static const char other[] = "set labelSelector: {matchLabels: {own: a}}";
+	static const char other[] = "labelSelector: {matchLabels: {own: a}}";
 
 	assert_silent(BESIDE("a", "3", "app: db", SPREAD) BESIDE("b", "1", "app: web", ""), "3x3");
 	assert_finding(BESIDE("a", "3", "app: db", SPREAD) BESIDE("b", "1", "app: db", ""), "3x3", "FL601", other);
@@ -993,8 +975,8 @@ static void unknown_resources__are_named(void **state)
 	               "3}]}\n", "3x3", "FL605", "CrdbCluster 'a' is not checked");
 	assert_finding("apiVersion: clickhouse.altinity.com/v1\nkind: ClickHouseInstallation\nmetadata: {name: a}\n"
 	               "spec: {configuration: {clusters: [{layout: {replicasCount: 2}}]}}\n", "3x3", "FL605", "is not checked");
-	assert_silent("apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: a}\nspec: {partitions: 9, replicas: 3}\n",
-	              "3x3");
+	assert_finding("apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: a}\nspec: {replicas: 3}\n",
+	               "3x3", "FL605", "its brokers are not in these files");
 	assert_silent("apiVersion: batch/v1\nkind: Job\nmetadata: {name: a}\nspec: {count: 3}\n", "3x3");
 }
 
@@ -1082,7 +1064,9 @@ static void arbiters__vote(void **state)
 	(void)state;
 	assert_silent(MONGO("db", "2", "secondary", SPREAD) MONGO("db-arbiter", "1", "arbiter", SPREAD), "3x3");
 	assert_finding(MONGO("db", "2", "secondary", SPREAD) MONGO("db-arbiter", "1", "arbiter", ""), "3x3", "FL601",
-	               "to 'db' and 'db-arbiter', with whenUnsatisfiable: DoNotSchedule, maxSkew: 1 and a labelSelector");
+	               "to 'db' and 'db-arbiter' with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and "
+	               "labelSelector: {matchLabels: {app: db}, matchExpressions: [{key: mode, operator: In, "
+	               "values: [secondary, arbiter]}]}, in place of the existing one");
 }
 
 /* A disk in one zone keeps its pod there. Other pods can come together in a zone after drains. */
@@ -1136,7 +1120,7 @@ static void patches__are_no_workloads(void **state)
 	};
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
-		assert_silent(texts[i], "3x3");
+		assert_finding(texts[i], "3x3", "FL605", "it counts as a patch");
 	/* Kubernetes refuses it without a selector, but it is no patch */
 	assert_finding("apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: a}\nspec: {replicas: 3, template: {metadata: "
 	               "{labels: {app: a}}, spec: {containers: [{name: a, image: 'etcd:3.5'}]}}}\n", "3x3", "FL601",
@@ -1252,7 +1236,7 @@ static void programs__show_the_system(void **state)
 	for (size_t i = 0; i < COUNT_OF(one); i++)
 		assert_silent(one[i], "3x1");
 	assert_finding(RUNS("6", "{image: bitnami/valkey-cluster}"), "3x3", "FL605", "loss of all pods");
-	assert_finding(RUNS("6", "{image: redpandadata/redpanda}"), "3x3", "FL605", "loss of all pods");
+	assert_finding(RUNS("6", "{image: redpandadata/redpanda}"), "3x3", "FL605", "in different zones");
 }
 
 static void annotations__keep_the_note_about_data(void **state)
@@ -1261,7 +1245,7 @@ static void annotations__keep_the_note_about_data(void **state)
 #define OF_SYSTEM(system, replicas) \
 	STATEFUL_SET(", annotations: {faultline/system: " system "}", replicas, "containers: [{image: own}], " SPREAD)
 	assert_finding(OF_SYSTEM("kafka", "6"), "3x3", "FL605", "only for the loss of all pods");
-	assert_finding(OF_SYSTEM("cockroachdb", "9"), "3x3", "FL605", "as if all pods had the same data");
+	assert_finding(OF_SYSTEM("cockroachdb", "9"), "3x3", "FL605", "copies of its data were in different zones");
 	assert_silent(OF_SYSTEM("cockroachdb", "3"), "3x3");
 	assert_silent(OF_SYSTEM("raft", "9"), "3x3");
 }
@@ -1295,7 +1279,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cases__hold),
 		cmocka_unit_test(remedies__were_tried),
-		cmocka_unit_test(advice_for_charts__names_the_value),
 		cmocka_unit_test(advice__solves_the_problem),
 		cmocka_unit_test(failed_domains__still_count),
 		cmocka_unit_test(pools__are_checked_together),

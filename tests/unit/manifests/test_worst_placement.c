@@ -173,7 +173,8 @@ static bool follow(struct scheduler_plan *p, const struct diag *d, const char *t
 	rule->skew = number_in(hint, "maxSkew: ", rule->skew);
 	rule->min_domains = number_in(hint, "minDomains: ", rule->min_domains);
 	rule->honors_taints |= strstr(hint, "nodeTaintsPolicy: Honor") != NULL;
-	rule->per_revision |= strstr(hint, "pod-template-hash") != NULL;
+	rule->per_revision |= strstr(hint, "[pod-template-hash]") != NULL;
+	rule->matches |= strstr(hint, "labelSelector: ") != NULL;
 	rule->own_only |= strstr(hint, "labelSelector: {matchLabels: {name: db}}") != NULL;
 	return true;
 }
