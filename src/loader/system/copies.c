@@ -257,11 +257,6 @@ static void add_limit(struct copies *c, struct copy_limit limit)
 	c->nlimits++;
 }
 
-bool is_replication_code(const char *text)
-{
-	return text && strlen(text) == 3 && is_whole_number(text);
-}
-
 static void limit_at_level_named(const struct listed_machines *x, struct copies *c,
                                  const char *name, uint32_t most)
 {

@@ -278,7 +278,10 @@ void add_assumed_settings(struct loader *l, const struct system *system, const p
  */
 void set_copies(const struct system_use *u, bool is_list);
 /* Returns whether a value of `copies_apart` is three digits, as in SeaweedFS. */
-bool is_replication_code(const char *text);
+static inline bool is_replication_code(const char *text)
+{
+	return text && strlen(text) == 3 && strspn(text, "0123456789") == 3;
+}
 
 /* ---- expansion.c ---- */
 
