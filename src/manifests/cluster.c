@@ -8,6 +8,56 @@
 #include "base/table.h"
 #include "manifests/cluster_p.h"
 
+static struct cluster *empty_cluster(void)
+{
+	struct cluster *c = xcalloc(1, sizeof(*c));
+
+	c->known = arena_alloc(&c->arena, sizeof(*c->known));
+	return c;
+}
+
+/* ---- domains of any label ---- */
+
+static struct label_domains number_values(const struct cluster *c, const char *key)
+{
+	CLEANUP(table_release) struct table first = {0}; /* first node of each domain, by its value */
+	CLEANUP(free_pointer) uint32_t *domain = xcalloc(c->nodes.len + 1, sizeof(*domain));
+	struct label_domains d = {.key = arena_strdup(&c->known->arena, key)};
+
+	for (uint32_t i = 0; i < c->nodes.len; i++) {
+		const char *value = label_value(c->nodes.at[i].labels, key);
+
+		domain[i] = NO_DOMAIN;
+		if (!value)
+			continue;
+		uint64_t hash = hash_text(0, value);
+		TABLE_EACH(at, &first, hash)
+			if (!strcmp(label_value(c->nodes.at[table_value(&first, at)].labels, key), value))
+				domain[i] = domain[table_value(&first, at)];
+		if (domain[i] != NO_DOMAIN)
+			continue;
+		domain[i] = d.n++;
+		table_add(&first, hash, i);
+	}
+	if (d.n)
+		d.domain = arena_copy(&c->known->arena, domain, c->nodes.len * sizeof(*domain));
+	return d;
+}
+
+struct label_domains cluster_domains(const struct cluster *c, const char *key)
+{
+	struct known_domains *known = c->known;
+	uint64_t hash = hash_text(0, key);
+
+	TABLE_EACH(at, &known->index, hash)
+		if (!strcmp(known->all.at[table_value(&known->index, at)].key, key))
+			return known->all.at[table_value(&known->index, at)];
+	const struct label_domains d = number_values(c, key);
+	table_add(&known->index, hash, (uint32_t)known->all.len);
+	vec_push(&known->all, d);
+	return d;
+}
+
 /* ---- zones ---- */
 
 /* Assigns nodes to zones, after the last one was added. */
@@ -71,7 +121,7 @@ static void add_sized_node(struct cluster *c, uint32_t zone, uint32_t number, co
 
 static struct cluster *new_cluster(uint32_t zones, uint32_t hosts, const char *const *names)
 {
-	struct cluster *c = xcalloc(1, sizeof(*c));
+	struct cluster *c = empty_cluster();
 
 	c->size[0] = zones;
 	c->size[1] = hosts;
@@ -162,6 +212,29 @@ static const struct quantity *read_allocatable(struct amount_reader *r,
 	return arena_copy(r->arena, &pods, sizeof(pods));
 }
 
+/* Lowers the amounts that all nodes have to those of one more. */
+static void lower_least(struct cluster *c, const struct quantity *allocatable)
+{
+	const struct quantity *least = NULL;
+	bool is_lower = false;
+
+	if (!c->has_amounts) {
+		c->least_allocatable = allocatable;
+		return;
+	}
+	for (const struct quantity *q = c->least_allocatable; q; q = q->next)
+		is_lower |= amount_of(allocatable, q->resource) < q->n;
+	if (!is_lower)
+		return;
+	for (const struct quantity *q = c->least_allocatable; q; q = q->next) {
+		int64_t n = amount_of(allocatable, q->resource);
+		const struct quantity lower = {q->resource, n < q->n ? n : q->n, least};
+
+		least = arena_copy(&c->arena, &lower, sizeof(lower));
+	}
+	c->least_allocatable = least;
+}
+
 static void add_node(struct cluster *c, const struct yaml_node *resource,
                      struct amount_reader *amounts)
 {
@@ -176,7 +249,11 @@ static void add_node(struct cluster *c, const struct yaml_node *resource,
 		.taints = read_taints(&c->arena, yaml_get(resource, "spec")),
 		.allocatable = read_allocatable(amounts, status), .is_down = is_down(status),
 	});
-	c->has_amounts |= c->nodes.at[c->nodes.len - 1].allocatable != NULL;
+	const struct quantity *allocatable = c->nodes.at[c->nodes.len - 1].allocatable;
+	if (!allocatable)
+		return;
+	lower_least(c, allocatable);
+	c->has_amounts = true;
 }
 
 /* `list`: the one that has the document among its items, or NULL. Its items can omit their kind. */
@@ -195,7 +272,7 @@ static void add_resources(struct cluster *c, const struct yaml_node *document,
 struct cluster *cluster_of_exports(const struct yaml_tree *const *trees, size_t n,
                                    struct amount_reader *amounts)
 {
-	struct cluster *c = xcalloc(1, sizeof(*c));
+	struct cluster *c = empty_cluster();
 
 	for (size_t i = 0; i < n; i++)
 		for (size_t k = 0; k < trees[i]->documents.len; k++)
@@ -219,7 +296,7 @@ struct cluster *cluster_of_exports(const struct yaml_tree *const *trees, size_t 
 
 struct cluster *cluster_read(const struct source *source, struct diag_list *diags)
 {
-	struct cluster *c = xcalloc(1, sizeof(*c));
+	struct cluster *c = empty_cluster();
 	struct amount_reader amounts = {.arena = &c->arena, .diags = diags, .severity = SEVERITY_ERROR};
 	bool ok = yaml_tree_read(&c->tree, source, diags);
 
@@ -249,6 +326,9 @@ void cluster_free(struct cluster *c)
 {
 	if (!c)
 		return;
+	vec_free(&c->known->all);
+	table_release(&c->known->index);
+	arena_release(&c->known->arena);
 	vec_free(&c->nodes);
 	vec_free(&c->zones);
 	yaml_tree_release(&c->tree);

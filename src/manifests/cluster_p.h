@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/table.h"
 #include "manifests/manifests.h"
 #include "manifests/requests_p.h"
 #include "manifests/selectors_p.h"
@@ -49,6 +50,22 @@ struct cluster_node {
 	bool is_down;  /* it isn't ready */
 };
 
+#define NO_DOMAIN UINT32_MAX
+
+/* The nodes by their value of a label. */
+struct label_domains {
+	const char *key;
+	uint32_t n;       /* different values */
+	uint32_t *domain; /* [node]: the number of its value, or NO_DOMAIN; NULL if `n` is 0 */
+};
+
+/* Those that were asked for. */
+struct known_domains {
+	struct arena arena;
+	VEC(struct label_domains) all;
+	struct table index;
+};
+
 struct cluster {
 	struct arena arena;
 	struct yaml_tree tree;     /* has the texts of nodes that were read */
@@ -56,6 +73,8 @@ struct cluster {
 	VEC(const char *) zones;   /* names; NULL for a zone that is only one node without a label */
 	uint32_t nlabeled;         /* zones with a name */
 	uint32_t size[2];          /* zones, and nodes in each; 0 for nodes that were read */
+	struct known_domains *known; /* a cache, which also changes in a constant cluster */
+	const struct quantity *least_allocatable; /* what each node with known amounts has */
 	bool has_amounts;          /* it is known how much room a node has */
 };
 
@@ -64,6 +83,9 @@ static inline size_t domain_of_node(const struct cluster *c, size_t node, enum f
 {
 	return level == FAILURE_OF_ZONE ? c->nodes.at[node].zone : node;
 }
+
+/* Numbers the values of a label. The array belongs to the cluster. */
+struct label_domains cluster_domains(const struct cluster *c, const char *key);
 
 /* The nodes among the documents of exports, which must outlive the cluster. */
 struct cluster *cluster_of_exports(const struct yaml_tree *const *trees, size_t n,

@@ -2,69 +2,72 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "base/table.h"
 #include "manifests/pod_filter_p.h"
 
 /* ---- rules for given nodes ---- */
 
-/* Numbers the domains of a topology key. Nodes that don't count have NO_DOMAIN. */
-static void find_domains(struct pod_filter *f, const struct cluster *c, const char *key,
-                         const bool *counts, struct filter_rule *rule)
+/* Clears the flags of nodes that lack the key of a required rule of this kind. */
+static void require_keys(const struct cluster *c, const struct pod_rules *r, enum rule_kind kind,
+                         bool *flags)
 {
-	CLEANUP(table_release) struct table first = {0}; /* first node of each domain, by its value */
-
-	rule->domain = arena_alloc(&f->arena, f->nnodes * sizeof(*rule->domain));
-	for (uint32_t i = 0; i < f->nnodes; i++) {
-		const char *value = label_value(c->nodes.at[i].labels, key);
-		uint64_t hash = value ? hash_bytes(value, strlen(value)) : 0;
-
-		rule->domain[i] = NO_DOMAIN;
-		if (!value || !counts[i])
+	for (const struct domain_rule *d = r->domain_rules; d; d = d->next) {
+		if (d->kind != kind || !rule_is_enforced(r, d))
 			continue;
-		TABLE_EACH(at, &first, hash)
-			if (!strcmp(label_value(c->nodes.at[table_value(&first, at)].labels, key), value))
-				rule->domain[i] = rule->domain[table_value(&first, at)];
-		if (rule->domain[i] != NO_DOMAIN)
-			continue;
-		rule->domain[i] = rule->ndomains++;
-		table_add(&first, hash, i);
+		const struct label_domains all = cluster_domains(c, d->key);
+		for (size_t i = 0; i < c->nodes.len; i++)
+			flags[i] &= all.n && all.domain[i] != NO_DOMAIN;
 	}
 }
 
-/*
- * Nodes without the key of a required spread constraint run no pods, and count for no constraint.
- * `any`: also looks at pod affinity, without whose key they run no pods either.
- */
-static bool has_required_keys(const struct pod_rules *r, const struct cluster_node *node, bool any)
+/* What the rules of a pod say about each node. */
+struct node_flags {
+	bool *selected, *tolerated;
+	bool *has_keys; /* of all required spread constraints; without them, it counts for none */
+};
+
+static bool counts_for(const struct domain_rule *d, const struct node_flags *flags, uint32_t node)
 {
-	for (const struct domain_rule *d = r->domain_rules; d; d = d->next)
-		if (rule_is_enforced(r, d) &&
-		    (d->kind == RULE_SPREAD || (any && d->kind == RULE_TOGETHER)) &&
-		    !label_value(node->labels, d->key))
-			return false;
-	return true;
+	return d->kind != RULE_SPREAD ||
+	       (flags->has_keys[node] && (d->ignores_affinity || flags->selected[node]) &&
+	        (!d->honors_taints || flags->tolerated[node]));
 }
 
-static void add_rule(struct pod_filter *f, const struct cluster *c, const struct pod_rules *r,
+/* Numbers the domains that have a node that counts. Other nodes have NO_DOMAIN. */
+static void add_rule(struct pod_filter *f, const struct cluster *c, const struct node_flags *flags,
                      const struct domain_rule *d)
 {
+	const struct label_domains all = cluster_domains(c, d->key);
+	CLEANUP(free_pointer) uint32_t *numbers = xcalloc(all.n + 1, sizeof(*numbers)); /* plus one */
 	struct filter_rule *rule = &f->rules[f->nrules++];
-	CLEANUP(free_pointer) bool *counts = xcalloc(f->nnodes, sizeof(*counts));
 
 	*rule = (struct filter_rule){
 		.kind = d->kind, .per_revision = d->own == COUNTS_REVISION,
 		.honors_taints = d->honors_taints, .max_skew = d->max_skew, .min_domains = d->min_domains,
-		.others = d->others,
+		.others = d->others, .domain = arena_alloc(&f->arena, f->nnodes * sizeof(*rule->domain)),
 	};
 	for (uint32_t i = 0; i < f->nnodes; i++) {
-		const struct cluster_node *node = &c->nodes.at[i];
-
-		counts[i] = d->kind != RULE_SPREAD ||
-		            (has_required_keys(r, node, false) &&
-		             (d->ignores_affinity || node_is_selected(r, node)) &&
-		             (!d->honors_taints || taints_are_tolerated(r, node)));
+		rule->domain[i] = NO_DOMAIN;
+		if (!all.n || all.domain[i] == NO_DOMAIN || !counts_for(d, flags, i))
+			continue;
+		if (!numbers[all.domain[i]])
+			numbers[all.domain[i]] = ++rule->ndomains;
+		rule->domain[i] = numbers[all.domain[i]] - 1;
 	}
-	find_domains(f, c, d->key, counts, rule);
+}
+
+/* Nodes that are too small, or that get no disks, still count for the rules. */
+static void exclude_unfit_nodes(struct pod_filter *f, const struct cluster *c,
+                                const struct pod_rules *r)
+{
+	bool all_are_large = true;
+
+	for (const struct quantity *q = r->requests; q; q = q->next)
+		all_are_large &= q->n <= amount_of(c->least_allocatable, q->resource);
+	if (all_are_large && !r->disk_topologies)
+		return;
+	for (uint32_t i = 0; i < f->nnodes; i++)
+		f->usable[i] &= node_is_large_enough(r, &c->nodes.at[i]) &&
+		                !class_without_disks(r, &c->nodes.at[i]);
 }
 
 void pod_filter_number_domains(struct pod_filter *f)
@@ -86,16 +89,25 @@ void pod_filter_init(struct pod_filter *f, const struct cluster *c, const struct
 	for (const struct domain_rule *d = r->domain_rules; d; d = d->next)
 		n++;
 	f->rules = arena_alloc(&f->arena, n * sizeof(*f->rules));
+	CLEANUP(free_pointer) bool *all = xcalloc((uint64_t)f->nnodes * 3 + 1, sizeof(*all));
+	const struct node_flags flags = {all, all + f->nnodes, all + (size_t)f->nnodes * 2};
+	bool selects_all = !r->node_name && !r->has_node_terms && !r->node_selector.first;
+
+	memset(flags.has_keys, true, f->nnodes);
+	require_keys(c, r, RULE_SPREAD, flags.has_keys);
 	for (uint32_t i = 0; i < f->nnodes; i++) {
 		const struct cluster_node *node = &c->nodes.at[i];
 
+		flags.selected[i] = selects_all || node_is_selected(r, node);
+		flags.tolerated[i] = !node->taints || taints_are_tolerated(r, node);
 		f->zone[i] = node->zone;
-		f->usable[i] = node_is_open(r, node) && has_required_keys(r, node, true) &&
-		               node_is_large_enough(r, node);
+		f->usable[i] = flags.selected[i] && flags.tolerated[i] && flags.has_keys[i];
 	}
+	require_keys(c, r, RULE_TOGETHER, f->usable);
+	exclude_unfit_nodes(f, c, r);
 	for (const struct domain_rule *d = r->domain_rules; d; d = d->next)
 		if (rule_is_enforced(r, d) && d->own)
-			add_rule(f, c, r, d);
+			add_rule(f, c, &flags, d);
 	pod_filter_number_domains(f);
 }
 

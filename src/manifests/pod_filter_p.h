@@ -7,8 +7,6 @@
 
 #include "manifests/pod_rules_p.h"
 
-#define NO_DOMAIN UINT32_MAX
-
 enum pod_revision { REVISION_OLD, REVISION_NEW, REVISIONS };
 
 enum node_presence {

@@ -38,6 +38,24 @@ struct pod_kind {
 
 struct known_slots { uint32_t set; size_t resource; int64_t size, n; };
 
+struct unplaced_pods {
+	uint32_t pending;
+	size_t why;       /* a resource, or after all of them anti-affinity and spread constraints */
+	uint32_t set;     /* the nodes that lack the resource */
+	const struct pod_kind *kind; /* that a rule keeps out */
+	bool no_node;     /* none of the set is left, which is a better reason than a resource */
+};
+
+/*
+ * Nodes that no rule tells apart. While pods have no nodes yet, the failure of one differs from that
+ * of another one only by the room that is lost.
+ */
+struct node_class {
+	bool has_held;
+	struct unplaced_pods held;    /* by rules, after the failure of any of them */
+	VEC(uint32_t) spared;         /* nodes without which all pods always fit */
+};
+
 struct room_search {
 	struct room_question *q;
 	const struct cluster *c;
@@ -63,6 +81,8 @@ struct room_search {
 	uint32_t *failed, nfailed;    /* nodes that were up */
 	uint32_t *failed_in;          /* [zone] */
 	bool any_down;
+	struct node_class *class;     /* of the only failed node, or NULL */
+	size_t doubtful;              /* the kind that last might not fit */
 	int64_t *moving;              /* [resource]: what all pods without a node request */
 };
 
@@ -185,14 +205,6 @@ static int64_t slots_in(struct room_search *s, uint32_t set, size_t r, int64_t s
 
 /* ---- the fewest pods that stay pending ---- */
 
-struct unplaced_pods {
-	uint32_t pending;
-	size_t why;       /* a resource, or after all of them anti-affinity and spread constraints */
-	uint32_t set;     /* the nodes that lack the resource */
-	const struct pod_kind *kind; /* that a rule keeps out */
-	bool no_node;     /* none of the set is left, which is a better reason than a resource */
-};
-
 static void offer_shortage(struct unplaced_pods *most, struct unplaced_pods s)
 {
 	size_t rank = s.no_node ? 0 : s.why + 1, best = most->no_node ? 0 : most->why + 1;
@@ -275,7 +287,8 @@ static void find_lacking_resources(struct room_search *s, struct unplaced_pods *
 	for (size_t i = 0; i < s->kinds.len; i++)
 		s->sets.at[s->kinds.at[i].set].is_asked |= s->kinds.at[i].needed > 0;
 	for (uint32_t set = 0; set < s->sets.len; set++) {
-		if (!s->sets.at[set].is_asked)
+		if (!s->sets.at[set].is_asked ||
+		    work_spend(s->q->work_limit, 1 + (s->kinds.len + s->sets.len * s->words) / 4))
 			continue;
 		for (uint32_t other = 0; other < s->sets.len; other++)
 			inside[other] = s->sets.at[other].is_asked && is_inside(s, other, set);
@@ -321,6 +334,8 @@ static void find_held_pods(struct room_search *s, enum failure_level level,
 			/* once pods are placed, those of other workloads can only keep out more */
 			bool is_certain = !rule->others || s->q->placed;
 
+			if (work_spend(s->q->work_limit, 1 + s->nnodes / 32))
+				return;
 			if (rule->kind == RULE_APART)
 				held = count_held_apart(&d, rule);
 			else if (rule->kind == RULE_SPREAD && is_certain && !has_disk(k->in))
@@ -550,6 +565,49 @@ static double share_used(const struct room_search *s, size_t r)
 	return room > 0 ? used / room : 0;
 }
 
+static struct unplaced_pods held_after_failure(struct room_search *s, enum failure_level level)
+{
+	struct unplaced_pods held = {0};
+
+	if (s->class && s->class->has_held)
+		return s->class->held;
+	find_held_pods(s, level, &held);
+	if (s->class) {
+		s->class->held = held;
+		s->class->has_held = true;
+	}
+	return held;
+}
+
+static bool has_no_more_free(const struct room_search *s, uint32_t node, uint32_t other)
+{
+	for (size_t r = 0; r < s->resources.len; r++)
+		if (s->free[r * s->nnodes + node] > s->free[r * s->nnodes + other])
+			return false;
+	return true;
+}
+
+/* What fits without a node also fits without a smaller one of its class. */
+static bool all_always_fit(struct room_search *s)
+{
+	if (s->class)
+		VEC_EACH(node, &s->class->spared)
+			if (has_no_more_free(s, *s->failed, *node))
+				return true;
+	for (size_t i = 0; i < s->kinds.len; i++) {
+		size_t number = (s->doubtful + i) % s->kinds.len;
+		const struct pod_kind *k = &s->kinds.at[number];
+
+		if (k->moving && (work_spend(s->q->work_limit, 1 + s->nnodes / 16) || !always_fits(s, k))) {
+			s->doubtful = number;
+			return false;
+		}
+	}
+	if (s->class)
+		vec_push(&s->class->spared, *s->failed);
+	return true;
+}
+
 /* Answers for the nodes in `failed`. */
 static struct room_answer answer_failure(struct room_search *s, enum failure_level level,
                                          const char *domain)
@@ -563,7 +621,7 @@ static struct room_answer answer_failure(struct room_search *s, enum failure_lev
 		s->any_down |= s->was_down[i];
 	a.waits_for_disks = count_moving(s);
 	find_lacking_resources(s, &most);
-	find_held_pods(s, level, &most);
+	offer_shortage(&most, held_after_failure(s, level));
 	if (most.pending) {
 		a.room = ROOM_NO;
 		a.pending = most.pending;
@@ -571,10 +629,9 @@ static struct room_answer answer_failure(struct room_search *s, enum failure_lev
 		          most.why < s->resources.len  ? s->resources.at[most.why] :
 		          most.why == s->resources.len ? "affinity" : "spread";
 		a.most = find_largest(s, &most);
+	} else if (!all_always_fit(s)) {
+		a.room = ROOM_MAYBE;
 	}
-	for (size_t i = 0; i < s->kinds.len && a.room == ROOM_YES; i++)
-		if (s->kinds.at[i].moving && !always_fits(s, &s->kinds.at[i]))
-			a.room = ROOM_MAYBE;
 	a.used[CPU] = share_used(s, CPU);
 	a.used[MEMORY] = share_used(s, MEMORY);
 	mark_failed(s, false);
@@ -731,36 +788,127 @@ static void sort_sizes(struct room_search *s)
 	}
 }
 
+/* ---- nodes that are alike ---- */
+
+/* Mixes into the hash of each node what a rule says about it. */
+static void hash_rule(const struct room_search *s, const struct filter_rule *rule, uint64_t *hashes)
+{
+	const uint32_t own_domain = NO_DOMAIN - 1;
+	CLEANUP(free_pointer) uint32_t *nodes = xcalloc(rule->ndomains + 1, sizeof(*nodes));
+
+	for (uint32_t i = 0; i < s->nnodes; i++)
+		if (rule->domain[i] != NO_DOMAIN)
+			nodes[rule->domain[i]]++;
+	for (uint32_t i = 0; i < s->nnodes; i++) {
+		uint32_t domain = rule->domain[i];
+		bool is_alone = domain != NO_DOMAIN && nodes[domain] == 1;
+
+		hashes[i] = hash_mix(hashes[i] + (is_alone ? own_domain : domain));
+	}
+}
+
+/* A hash for each node that is equal within a class. To be freed. */
+static uint64_t *hash_classes(const struct room_search *s)
+{
+	uint64_t *hashes = xcalloc(s->nnodes + 1, sizeof(*hashes));
+
+	for (uint32_t i = 0; i < s->nnodes; i++) {
+		hashes[i] = hash_mix(s->c->nodes.at[i].zone + 1);
+		for (uint32_t set = 0; set < s->sets.len; set++)
+			hashes[i] = hash_mix(hashes[i] + has_node(s, set, i) + 1);
+	}
+	VEC_EACH(k, &s->kinds)
+		ARRAY_EACH(rule, k->filter.rules, k->filter.nrules)
+			hash_rule(s, rule, hashes);
+	return hashes;
+}
+
+static uint64_t hash_amounts(const struct room_search *s, uint32_t node, uint64_t hash)
+{
+	for (size_t r = 0; r < s->resources.len; r++) {
+		hash = hash_mix(hash + (uint64_t)s->room[r * s->nnodes + node]);
+		hash = hash_mix(hash + (uint64_t)s->free[r * s->nnodes + node]);
+	}
+	return hash;
+}
+
+/* The node with the most that is free comes first. */
+static int compare_free(const void *a, const void *b, void *search)
+{
+	const struct room_search *s = search;
+	uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
+	int order = 0;
+
+	for (size_t r = 0; r < s->resources.len && !order; r++)
+		order = ORDER(s->free[r * s->nnodes + y], s->free[r * s->nnodes + x]);
+	return order;
+}
+
 /* ---- all failures ---- */
 
-/* Adds the answer for the nodes in `failed`, unless none is left. */
-static void add_answer(struct room_search *s, enum failure_level level, const char *domain,
-                       room_answer_list *ret)
+static struct room_answer answer_node(struct room_search *s, uint32_t node)
+{
+	s->nfailed = 1;
+	*s->failed = node;
+	return answer_failure(s, FAILURE_OF_HOST, s->c->nodes.at[node].name);
+}
+
+/* Answers once for nodes of a class with equal amounts. `ret`: [node] */
+static void answer_classes(struct room_search *s, struct room_answer *ret)
+{
+	CLEANUP(free_pointer) uint64_t *hashes = hash_classes(s);
+	CLEANUP(free_pointer) struct node_class *classes = xcalloc(s->nnodes + 1, sizeof(*classes));
+	CLEANUP(table_release) struct table first_of_class = {0}, first_equal = {0};
+	CLEANUP(vec_release) VEC(uint32_t) order = {0};
+
+	for (uint32_t i = 0; i < s->nnodes; i++)
+		if (!s->was_down[i])
+			vec_push(&order, i);
+	vec_sort_with(&order, compare_free, s);
+	for (size_t i = 0; i < order.len && !work_ended(s->q->work_limit); i++) {
+		uint32_t node = order.at[i];
+		uint32_t equal = table_find_or_add(&first_equal, hash_amounts(s, node, hashes[node]), node);
+
+		s->class = &classes[table_find_or_add(&first_of_class, hashes[node], node)];
+		ret[node] = equal == node ? answer_node(s, node) : ret[equal];
+		ret[node].domain = s->c->nodes.at[node].name;
+	}
+	s->class = NULL;
+	ARRAY_EACH(class, classes, s->nnodes)
+		vec_free(&class->spared);
+}
+
+static void answer_nodes(struct room_search *s, room_answer_list *ret)
+{
+	CLEANUP(free_pointer) struct room_answer *answers = xcalloc(s->nnodes + 1, sizeof(*answers));
+
+	if (!s->q->placed)
+		answer_classes(s, answers);
+	for (uint32_t i = 0; i < s->nnodes && !work_ended(s->q->work_limit); i++)
+		if (!s->was_down[i])
+			vec_push(ret, s->q->placed ? answer_node(s, i) : answers[i]);
+}
+
+/* Failures after which no node is left have no answer. */
+static void answer_all(struct room_search *s, room_answer_list *ret)
 {
 	uint32_t up = 0;
 
 	for (uint32_t i = 0; i < s->nnodes; i++)
 		up += !s->was_down[i];
-	if (s->nfailed < up && (s->nfailed || level == FAILURE_OF_NOTHING))
-		vec_push(ret, answer_failure(s, level, domain));
-}
-
-static void answer_all(struct room_search *s, room_answer_list *ret)
-{
-	add_answer(s, FAILURE_OF_NOTHING, NULL, ret);
+	if (up)
+		vec_push(ret, answer_failure(s, FAILURE_OF_NOTHING, NULL));
 	for (uint32_t zone = 0; zone < s->c->zones.len && !work_ended(s->q->work_limit); zone++) {
+		if (!s->c->zones.at[zone] || !s->up[zone] || s->up[zone] == up)
+			continue;
 		s->nfailed = 0;
 		for (uint32_t i = 0; i < s->nnodes; i++)
 			if (s->c->nodes.at[i].zone == zone && !s->was_down[i])
 				s->failed[s->nfailed++] = i;
-		if (s->c->zones.at[zone])
-			add_answer(s, FAILURE_OF_ZONE, s->c->zones.at[zone], ret);
+		vec_push(ret, answer_failure(s, FAILURE_OF_ZONE, s->c->zones.at[zone]));
 	}
-	for (uint32_t i = 0; i < s->nnodes && !work_ended(s->q->work_limit); i++) {
-		s->nfailed = !s->was_down[i];
-		*s->failed = i;
-		add_answer(s, FAILURE_OF_HOST, s->c->nodes.at[i].name, ret);
-	}
+	if (up > 1)
+		answer_nodes(s, ret);
 }
 
 void find_room(struct room_question *q, room_answer_list *ret)
@@ -780,7 +928,7 @@ void find_room(struct room_question *q, room_answer_list *ret)
 	for (uint32_t i = 0; i < s.nnodes; i++)
 		add_bit(all, i);
 	number_of_set(&s, all);
-	for (size_t i = 0; i < q->pods.len; i++)
+	for (size_t i = 0; i < q->pods.len && !work_spend(q->work_limit, 1 + s.nnodes / 16); i++)
 		read_pods(&s, &q->pods.at[i]);
 	index_pods_by_node(&s);
 	choose_units(&s);
