@@ -160,6 +160,15 @@ uint32_t pods_needed(const struct manifests *m, const struct workload *w, uint32
 	return larger(needs, needed_for_copies(&w->data, replicas, level, m->cluster->nlabeled));
 }
 
+static void report_unknown_system(struct manifests *m, const struct workload *w)
+{
+	struct diag *d = add_manifest_finding(
+		m, w, "FL050", SEVERITY_ERROR, w->system_pos.line ? w->system_pos : w->pos,
+		"unknown system '%s' for '%s'", w->result.system, w->result.name);
+
+	diag_hint(m->files.at[w->result.file].diags, d, "'faultline systems' lists all systems");
+}
+
 void find_requirements(struct manifests *m, struct workload *w)
 {
 	uint32_t replicas = w->result.replicas, needs;

@@ -47,8 +47,8 @@ struct unplaced_pods {
 };
 
 /*
- * Nodes that no rule tells apart. While pods have no nodes yet, the failure of one differs from that
- * of another one only by the room that is lost.
+ * Nodes that no rule tells apart. While pods have no nodes yet, the failure of one differs from
+ * that of another one only by the room that is lost.
  */
 struct node_class {
 	bool has_held;

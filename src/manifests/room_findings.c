@@ -20,6 +20,15 @@ static void explain_count(struct strbuf *sb, const struct domain_rule *d, enum f
 		sb_add(sb, "its nodes still count");
 }
 
+/* Whether fewer domains than minDomains may be left, even if the failed ones don't count. */
+static bool lacks_domains(const struct manifests *m, const struct workload *w,
+                          const struct domain_rule *rule, enum failure_level level)
+{
+	if (!is_key_of_level(rule->key, level))
+		return rule->min_domains > 1;
+	return count_open_domains(m->cluster, &w->rules, level) <= rule->min_domains;
+}
+
 static void report_failed_domain(struct manifests *m, const struct workload *w,
                                  const struct domain_rule *rule, enum failure_level level,
                                  struct held_pods held)
@@ -45,7 +54,7 @@ static void report_failed_domain(struct manifests *m, const struct workload *w,
 		diag_hint(diags, d, "remove minDomains");
 	else
 		diag_hint(diags, d, "set nodeTaintsPolicy: Honor%s",
-		          rule->min_domains ? ", and remove minDomains" : "");
+		          lacks_domains(m, w, rule, level) ? ", and remove minDomains" : "");
 }
 
 /* Reports a toleration that matches the taints of a failed node. Returns whether there is one. */

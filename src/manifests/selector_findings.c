@@ -4,21 +4,6 @@
 
 /* ---- selectors that match no pod ---- */
 
-bool surely_differs(const struct selector *s, const struct workload *w)
-{
-	if (w->labels_are_known || s->missing)
-		return !selector_matches(s, w->rules.labels);
-	for (const struct match_expression *e = s->first; e; e = e->next) {
-		const struct selector one = {
-			.first = &(struct match_expression){e->key, e->operator, e->values, NULL},
-		};
-
-		if (label_value(w->rules.labels, e->key) && !selector_matches(&one, w->rules.labels))
-			return true;
-	}
-	return false;
-}
-
 static void report_no_match(struct manifests *m, struct workload *w, const struct selector *s,
                             struct src_pos pos, const char *what, const char *mistake)
 {

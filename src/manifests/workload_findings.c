@@ -1,53 +1,12 @@
 /* workload_findings - what is wrong with the placement of a single workload */
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
 #include "base/prose.h"
-#include "base/text.h"
 #include "manifests/workloads_p.h"
 
 #define MOST_PODS_NAMED 5u
-
-struct diag *add_manifest_finding(struct manifests *m, const struct workload *w, const char *code,
-                                  enum severity severity, struct src_pos pos, const char *fmt, ...)
-{
-	va_list ap;
-
-	va_start(ap, fmt);
-	struct diag *d = diag_vadd(m->files.at[w->result.file].diags, code, severity, pos, fmt, ap);
-	va_end(ap);
-	d->service = w->result.name;
-	if (w->template) {
-		CLEANUP(sb_release) struct strbuf from = {0};
-		const char **details = arena_alloc(&m->arena, 2 * sizeof(*details));
-
-		sb_add(&from, "from ");
-		sb_add_clean(&from, w->template, strlen(w->template));
-		details[0] = sb_to_arena(&from, &m->arena);
-		d->details = details;
-	}
-	return d;
-}
-
-void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice)
-{
-	struct diag_list *diags = m->files.at[w->result.file].diags;
-	CLEANUP(sb_release) struct strbuf selector = {0};
-
-	if (!advice)
-		return;
-	diag_hint(diags, d, "%s", advice);
-	sb_add_selector_yaml(&selector, &w->selector);
-	const char *at = w->selector.first ? strstr(d->hint, sb_text(&selector)) : NULL;
-	if (!at) {
-		d->cause = d->hint;
-		return;
-	}
-	d->cause = arena_printf(&diags->arena, "%.*s%s", (int)(at - d->hint), d->hint, at + selector.len);
-	d->variant = arena_printf(&diags->arena, "the selector %s", sb_text(&selector));
-}
 
 /* ---- the rule that is too weak ---- */
 
@@ -122,18 +81,15 @@ static void add_all_pods(struct strbuf *sb, const struct workload *w, const char
 	const char *in = w->required == FAILURE_OF_ZONE ? "in" : "on";
 
 	if (n > MOST_PODS_NAMED || strcmp(w->result.kind, "StatefulSet") != 0) {
-		sb_addf(sb, "%s %u %s %s %s", n == 2 ? "both of its" : "all", n, members_of(w), in, domain);
+		if (n == 2)
+			sb_addf(sb, "both %s %s %s", members_of(w), in, domain);
+		else
+			sb_addf(sb, "all %u %s %s %s", n, members_of(w), in, domain);
 		return;
 	}
 	for (uint32_t i = 0; i < n; i++)
 		sb_addf(sb, "%s%s-%u", !i ? "" : i + 1 < n ? ", " : " and ", w->result.name, i);
 	sb_addf(sb, " %s %s %s", n == 2 ? "both" : "all", in, domain);
-}
-
-bool has_data(const struct workload *w)
-{
-	return !w->has_no_data && (w->claims || w->is_ceph_pool || w->need != NEEDS_ONE ||
-	                           (w->result.system && !restarts_at_once(w)));
 }
 
 /* A cloud disk outlives an outage, and so may any other that a claim or an operator provides. */
@@ -441,13 +397,4 @@ void report_workload(struct manifests *m, struct workload *w)
 	if (!found[FINDING_PENDING])
 		report_gathering(m, w);
 	report_single_master(m, w);
-}
-
-void report_unknown_system(struct manifests *m, const struct workload *w)
-{
-	struct diag *d = add_manifest_finding(
-		m, w, "FL050", SEVERITY_ERROR, first_pos(w->system_pos, w->pos),
-		"unknown system '%s' for '%s'", w->result.system, w->result.name);
-
-	diag_hint(m->files.at[w->result.file].diags, d, "'faultline systems' lists all systems");
 }

@@ -193,6 +193,27 @@ void place_workload(const struct placement_question *q, const struct workload *w
 	add_scale_down(q, &peak, level, ret);
 }
 
+bool has_data(const struct workload *w)
+{
+	return !w->has_no_data && (w->claims || w->is_ceph_pool || w->need != NEEDS_ONE ||
+	                           (w->result.system && !restarts_at_once(w)));
+}
+
+bool surely_differs(const struct selector *s, const struct workload *w)
+{
+	if (w->labels_are_known || s->missing)
+		return !selector_matches(s, w->rules.labels);
+	for (const struct match_expression *e = s->first; e; e = e->next) {
+		const struct selector one = {
+			.first = &(struct match_expression){e->key, e->operator, e->values, NULL},
+		};
+
+		if (label_value(w->rules.labels, e->key) && !selector_matches(&one, w->rules.labels))
+			return true;
+	}
+	return false;
+}
+
 bool restarts_at_once(const struct workload *w)
 {
 	return is_any_of(w->result.kind, "Deployment", "Rollout", "ReplicaSet",

@@ -280,6 +280,10 @@ static inline bool should_restart_elsewhere(const struct workload *w)
  * such as those of a StatefulSet, are not.
  */
 bool restarts_at_once(const struct workload *w);
+/* Returns whether the pods of a workload have data that is lost with all of them. */
+bool has_data(const struct workload *w);
+/* Whether a selector can't match the pods, also if an operator adds labels that are not known. */
+bool surely_differs(const struct selector *s, const struct workload *w);
 /* Whether such pods can stay on a failed node, or be placed there, because of a toleration. */
 bool tolerates_failure(const struct workload *w);
 
@@ -349,8 +353,6 @@ void read_erasure_sets(struct arena *a, const struct yaml_node *pod_spec, struct
 
 #define NAMESPACE_ADVICE "set metadata.namespace, or remove 'namespaces' from the anti-affinity"
 
-/* Whether a selector can't match the pods, also if an operator adds labels that are not known. */
-bool surely_differs(const struct selector *s, const struct workload *w);
 /* Checks budgets, and selectors that are about the pods of several workloads. */
 void report_all_pods(struct manifests *m);
 
@@ -388,23 +390,23 @@ bool needs_only_pods(const struct workload *w, uint32_t replicas, enum failure_l
 /* Sets what a workload must survive, and how many pods it needs. */
 void find_requirements(struct manifests *m, struct workload *w);
 
-/* ---- workload_findings.c ---- */
+/* ---- manifest_finding.c ---- */
 
 /* Adds a finding about a workload to the list of its file. */
 __attribute__((format(printf, 6, 7)))
 struct diag *add_manifest_finding(struct manifests *m, const struct workload *w, const char *code,
                                   enum severity severity, struct src_pos pos, const char *fmt, ...);
-/* Returns whether the pods of a workload have data that is lost with all of them. */
-bool has_data(const struct workload *w);
 /*
  * Sets the hint of a finding about a workload. Findings whose hints differ only in its selector
  * have the same cause. `advice`: or NULL.
  */
 void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice);
-/* " (min.insync.replicas 2 of 3 replicas)": the setting that decides how many pods it needs. */
+
+/* ---- workload_findings.c ---- */
+
+/* " (max-replicas = 1)": the setting that decides how many pods it needs. */
 const char *reason_of_need(struct arena *a, const struct workload *w);
 void report_workload(struct manifests *m, struct workload *w);
-void report_unknown_system(struct manifests *m, const struct workload *w);
 
 /* ---- room_findings.c ---- */
 
