@@ -45,6 +45,34 @@ void stop_with_shard(struct outcome *o, struct stopping_shard by)
 		o->status = o->reads == ANSWER_STALE ? STATUS_STALE : STATUS_DOWN;
 }
 
+/* ---- pools, which each request asks ---- */
+
+/* Returns whether a replica that writes waited for, or would have, went silent in the step. */
+static bool went_silent(const struct engine *e, transition_id t)
+{
+	const struct outcome *o = transition_outcome(e, t);
+	const struct shard_state *before = &e->shard_states.at[e->transitions.at[t].before];
+
+	if (o->writes != ANSWER_NO)
+		return o->rto_parts >> RTO_DETECT & 1;
+	for (uint16_t i = 0; i < before->class->n; i++)
+		if (is_present(before->faults, i) && !is_present(state_after(e, t)->faults, i))
+			return true;
+	return false;
+}
+
+bool stalls_all_pools(const struct state *s, uint32_t service)
+{
+	const struct service *sv = &s->model->services[service];
+
+	if (!sv->vital_shards || sv->sem.shard_outage != OUTAGE_STOPS_POOLS)
+		return false;
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
+		if (went_silent(s->engine, s->at[g]))
+			return true;
+	return false;
+}
+
 /* ---- counts for forecasts and for the last step ---- */
 
 static void add_stopped_shard(const struct outcome *was, const struct outcome *alone,

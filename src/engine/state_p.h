@@ -265,6 +265,8 @@ void restore_slow_marks(struct state *s, const struct step_record *r);
 /* The shard that stops the others, or NO_SHARD. Their writes always stop. */
 struct stopping_shard { uint32_t shard; bool stops_reads; };
 struct stopping_shard find_stopping_shard(const struct state *s, uint32_t service);
+/* Returns whether all shards of the service paused until a failure in one pool was detected. */
+bool stalls_all_pools(const struct state *s, uint32_t service);
 /* Changes the outcome of a shard of the service, apart from its RTO. */
 void stop_with_shard(struct outcome *o, struct stopping_shard by);
 /*

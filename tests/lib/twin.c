@@ -1076,6 +1076,24 @@ const struct model *twin_model(const struct twin *t)
 	return t->history.at[t->now].m;
 }
 
+/* With several pools, all wait until a replica of any of them is detected as down. */
+static bool pools_stall(const struct twin *t, const struct service *sv)
+{
+	const struct snapshot *w = &t->history.at[t->now];
+	bool stall = false;
+
+	if (!t->now || !sv->vital_shards || sv->sem.shard_outage != OUTAGE_STOPS_POOLS)
+		return false;
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		bool killed = false;
+
+		ARRAY_EACH(at, shard_places(w->m, g), shard_size(w->m, g))
+			killed |= is_down(w->m, w->marks, *at, KILLED) && !is_down(w->m, w[-1].marks, *at, KILLED);
+		stall |= w->shards[g].outcome.writes == ANSWER_NO ? killed : w->shards[g].outcome.rto_parts != 0;
+	}
+	return stall;
+}
+
 struct outcome twin_outcome(const struct twin *t, uint32_t shard)
 {
 	const struct snapshot *w = &t->history.at[t->now];
@@ -1083,6 +1101,8 @@ struct outcome twin_outcome(const struct twin *t, uint32_t shard)
 	struct outcome o = w->shards[shard].outcome;
 	bool stops_reads = twin_is_stopped_by_shard(w, sv, true);
 
+	if (o.writes != ANSWER_NO && !twin_is_stopped_by_shard(w, sv, false) && pools_stall(t, sv))
+		o.rto = duration_max(o.rto, sv->sem.detect);
 	if (!twin_is_stopped_by_shard(w, sv, false) || (o.writes == ANSWER_NO && !(stops_reads && is_yes_or_partial(o.reads))))
 		return o;
 	o.writes = ANSWER_NO;

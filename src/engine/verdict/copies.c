@@ -55,6 +55,39 @@ static bool is_permitted(struct kind_split *s, const uint8_t *kinds, uint16_t nc
 	return true;
 }
 
+/* Returns how many of these copies can be together in one domain of a level. */
+static uint32_t most_in_one_domain(const struct kind_split *s, const uint8_t *kinds, uint8_t level)
+{
+	const struct shard_class *k = s->class;
+	const uint16_t *domains = k->local_domains + (size_t)s->quorum_levels->of_level[level] * k->n;
+	uint32_t placed[MAX_REPLICAS] = {0}; /* a bit for each copy, by domain */
+	uint32_t most = 0;
+
+	for (uint16_t i = 0; i < k->n; i++) {
+		uint32_t *here = &placed[domains[i]];
+		uint16_t copy = 0;
+
+		while (copy < s->ncopies && (kinds[copy] != s->kind_of[i] || (*here >> copy & 1)))
+			copy++;
+		if (copy < s->ncopies)
+			*here |= 1u << copy;
+		const uint32_t together = (uint32_t)__builtin_popcount(*here);
+		most = together > most ? together : most;
+	}
+	return most;
+}
+
+/* With `fill_limits`, returns whether some domain can have all copies that each limit allows. */
+static bool fills_limits(const struct kind_split *s, const uint8_t *kinds)
+{
+	const struct copies *copies = &s->class->sem->copies;
+
+	ARRAY_EACH(limit, copies->limits, copies->fill_limits ? s->class->ncopy_limits : 0)
+		if (most_in_one_domain(s, kinds, limit->level) < limit->most)
+			return false;
+	return true;
+}
+
 /* ---- splitting kinds ---- */
 
 static bool same_input(const struct step_input *now, uint16_t i, uint16_t j)
@@ -119,7 +152,7 @@ static void choose_kinds(struct kind_split *s, const uint8_t *was, uint32_t stat
 {
 	if (i == s->ncopies) {
 		s->incomplete |= s->states.len == MAX_PLACEMENTS;
-		if (!s->incomplete)
+		if (!s->incomplete && fills_limits(s, kinds))
 			add_placement(s, kinds, state);
 		return;
 	}

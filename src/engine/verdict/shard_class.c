@@ -342,21 +342,3 @@ void shard_classes_release(struct shard_classes *ks)
 	vec_free(&ks->all);
 	arena_release(&ks->arena);
 }
-
-bool class_fills_limits(const struct shard_class *k, const struct quorum_levels *sc,
-                        const uint8_t *faults)
-{
-	const struct copies *copies = &k->sem->copies;
-
-	ARRAY_EACH(limit, copies->limits, copies->fill_limits ? copies->nlimits : 0) {
-		const uint16_t *domains = k->local_domains + (size_t)sc->of_level[limit->level] * k->n;
-		uint16_t up[MAX_REPLICAS] = {0};
-		bool filled = false;
-
-		for (uint16_t i = 0; i < k->n && !filled; i++)
-			filled = is_live(faults, i) && ++up[domains[i]] >= limit->most;
-		if (!filled)
-			return false;
-	}
-	return true;
-}

@@ -117,9 +117,6 @@ static inline uint16_t class_copy_group(const struct shard_class *k, const struc
 /* Returns how many copies the machines can have that are nonzero in `on`, [n]. */
 uint32_t class_copy_room(const struct shard_class *k, const struct quorum_levels *sc,
                          const uint8_t *on);
-/* With `fill_limits`, returns whether enough machines are up in some domain for each limit. */
-bool class_fills_limits(const struct shard_class *k, const struct quorum_levels *sc,
-                        const uint8_t *faults);
 
 /* ---- members ---- */
 
