@@ -27,6 +27,7 @@
 static char file[] = "/tmp/faultline-wait-XXXXXX";
 static const char *const *next; /* the contents of the file after the next pause, and so on */
 static unsigned attempts;
+static char messages[4096];     /* of the last question */
 
 static void write_next(void)
 {
@@ -79,7 +80,8 @@ static int ask(const char *const *contents, const char *script)
 	next = contents;
 	write_next();
 	stdout = fopen("/dev/null", "w"); /* the program closes it */
-	stderr = fopen("/dev/null", "w");
+	memset(messages, 0, sizeof(messages));
+	stderr = fmemopen(messages, sizeof(messages) - 1, "w");
 	int status = faultline_main(script ? 11 : 7, (char **)(script ? of_output : of_file));
 	fclose(stderr);
 	stdout = out;
@@ -122,6 +124,7 @@ static void a_cluster_out_of_reach__is_asked_again(void **state)
 		assert_int_equal(attempts, of_command ? 2 : 1);
 		assert_int_equal(ASK(of_command, GONE, GONE, GONE, YES), 3);
 		assert_int_equal(attempts, of_command ? 3 : 1);
+		assert_int_equal(strstr(messages, "none of the first 3 attempts") != NULL, of_command);
 		assert_int_equal(ASK(of_command, NO, GONE, GONE, YES), 0);
 		assert_int_equal(attempts, 4);
 	}
