@@ -18,16 +18,11 @@ Without --accept, fails if a part is outdated. The parts:
     lab-total             the totals of these comparisons, as a sentence        (Markdown)
     keys NAME [but NAME]  the keys of a mapping, from the JSON Schemas          (Markdown)
     limits                what a file can have, from constants of the code      (Markdown)
-    sources               the commands for each source of `import`              (Markdown)
-    read-clusters         the real clusters on which these commands were run    (Markdown)
-    options NAME...       the commands that have each of these options          (Markdown)
     takes ARGUMENT        the commands that take an argument                    (Markdown)
     json-commands         links to the sections of commands with JSON           (Markdown)
     members COMMAND       the members of its JSON, whose meaning the page adds  (Markdown)
-    starts-as-found       the commands that start from what was down            (Markdown)
 """
 import difflib
-import glob
 import json
 import os
 import re
@@ -313,30 +308,6 @@ def part_lab_total() -> Iterator[str]:
     yield f"It was too optimistic in {optimistic:,}, and too pessimistic in {pessimistic:,}."
 
 
-def part_sources() -> Iterator[str]:
-    """Leaves out sources without "Not imported", which have no commands of their own, and the usual import."""
-    usual = re.compile(r"faultline import( [\w.-]+)+ -o cluster.yaml")
-    for name, title in re.findall(r"^  (\S+) +([^:]+): ", run("import"), flags=re.M):
-        paragraphs = run("import", "--how", name).split("\n\nAssumed settings")[0].rstrip("\n").split("\n\n")
-        missing = re.match(r"Not imported: (.*)", paragraphs[-1], flags=re.S)
-        if missing:
-            yield from ["### " + title, "```", *(line for line in paragraphs[0].split("\n") if not usual.fullmatch(line)), "```"]
-            text = "Not imported: " + re.sub(r"(?<!\w)'([^']+)'(?!\w)", r"`\1`", " ".join(missing[1].split()))
-            yield from textwrap.wrap(text, 120, break_long_words=False, break_on_hyphens=False) + [""]
-
-
-def part_read_clusters() -> Iterator[str]:
-    """The lab keeps what the commands printed there."""
-    products = []
-    for path in glob.glob("tests/lab/recorded/connect/*.json"):
-        with open(path, encoding="utf-8") as file:
-            products.append(json.load(file)["product"])
-    products = sorted(set(products), key=str.lower)
-    text = "[The lab](dev/lab.md) ran them on real clusters, healthy and with a member down: %s and %s." % (
-        ", ".join(products[:-1]), products[-1])
-    yield from textwrap.wrap(text, 120, break_long_words=False, break_on_hyphens=False)
-
-
 def listed(names: List[str]) -> List[str]:
     return textwrap.wrap(", ".join(map(code, names[:-1])) + " and " + code(names[-1]), 120)
 
@@ -351,15 +322,6 @@ def part_takes(argument: str) -> Iterator[str]:
     yield from listed(names)
 
 
-def part_starts_as_found() -> Iterator[str]:
-    """From the code, as no help lists them. The explorer does the same when it opens a file."""
-    names = []
-    for path in sorted(glob.glob(os.path.join(root, "src/cli/commands/*.c"))):
-        with open(path) as file:
-            names += re.findall(r'\.name = "(\w+)",(?:(?!^};).)*\.starts_as_found = true', file.read(), flags=re.M | re.S)
-    yield from listed(names)
-
-
 def having_option(wanted: str) -> List[str]:
     """Returns the commands with an option, or with one of its choices: "format=json"."""
     name, _, choice = wanted.partition("=")
@@ -371,13 +333,6 @@ def having_option(wanted: str) -> List[str]:
             if name == key and (not choice or choice in choices):
                 found.append(command)
     return found
-
-
-def part_options(*options: str) -> Iterator[str]:
-    yield "| Option | Commands |"
-    yield "|---|---|"
-    for option in options:
-        yield "| %s | %s |" % (code("--" + option.replace("=", " ")), ", ".join(map(code, having_option(option))))
 
 
 def part_json_commands() -> Iterator[str]:
@@ -459,8 +414,7 @@ def part_limits() -> Iterator[str]:
 
 PARTS: Dict[str, Callable[..., Iterator[str]]] = {"synopsis": part_synopsis, "commands": part_commands, "tables": part_tables, "page": page,
          "comparisons": part_comparisons, "keys": part_keys, "limits": part_limits,
-         "sources": part_sources, "lab-total": part_lab_total,
-         "read-clusters": part_read_clusters, "json-commands": part_json_commands, "members": part_members, "options": part_options, "takes": part_takes, "starts-as-found": part_starts_as_found}
+         "lab-total": part_lab_total, "json-commands": part_json_commands, "members": part_members, "takes": part_takes}
 
 
 def generated(text: str) -> str:
