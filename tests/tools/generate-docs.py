@@ -286,7 +286,7 @@ def part_comparisons() -> Iterator[str]:
             r"(?:# Known differences:\n((?:#   - .+\n)+))?\Z", text).groups()
         counts = [int(count or 0) for count in (steps, agree, optimistic, pessimistic)]
         total = [before + count for before, count in zip(total, counts)]
-        rows.append("| %s | %s | %d | %d | %d | %d |" % (code(system), product, *counts))
+        rows.append("| %s | %s | %s |" % (code(system), product, " | ".join(map(str, counts))))
         for line in (known or "").splitlines():
             differences.setdefault(line[6:], []).append(code(system))
     if not rows:

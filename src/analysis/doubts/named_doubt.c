@@ -253,7 +253,6 @@ static void find_unlikely_doubt(struct doubt_search *c)
 
 	for (size_t i = 0; i < COUNT_OF(order) && !c->found; i++) {
 		list_with_readings(c->m, order[i][0], order[i][1], &doubts);
-		VEC_KEEP(d, &doubts, !(*d)->is_of_exports); /* a running cluster has what it needs */
 		compare_under(c, &doubts, READ_AT_WORST);
 	}
 	if (c->found)
