@@ -357,7 +357,7 @@ static void manifests__are_compared_with_their_findings(void **state)
 		"workload Deployment web '{{.Values.n}}' nginx >t.yaml; cp e.yaml old.yaml; commit\n"
 		"same --nodes 3x3 e.yaml b.yaml s.yaml; run 0 diff --git HEAD --nodes 3x3 t.yaml; says 'Helm template'\n"
 		"etcd 3 2 >e.yaml; worse --nodes 3x3 e.yaml; run 1 diff old.yaml e.yaml; says 'error FL602'\n"
-		"run 0 diff --git HEAD e.yaml; says '--nodes 3x3 compares it'\n"
+		"run 0 diff --git HEAD e.yaml; says '--nodes 3x3 to compare it'\n"
 		"echo 'nodes: 3x3' >.faultline.yaml; worse e.yaml\n"
 		"sed -i.old '$s/$/ # faultline:ignore FL602 -- known/' e.yaml; same e.yaml\n"
 		"etcd 3 2 >e.yaml; echo 'ignore: [FL602]' >>.faultline.yaml; same e.yaml\n"
