@@ -190,7 +190,7 @@ const struct command sql_command = {
 		"With 'replication_factor', 'replicas' has a row for each machine, not for each copy.\n\n"
 		"A query can use about 1.5 GB of memory, and a value 1 MB. In CSV, text that a spreadsheet\n"
 		"would run as a formula starts with a single quote.\n\n"
-		"  faultline sql cluster.yaml \"SELECT name, status FROM shards\" --after \"kill us-1\"\n"
+		"  faultline sql cluster.yaml \"SELECT name, why FROM shards\" --after \"kill us-1\"\n"
 		"  faultline sql cluster.yaml \"SELECT d.path, v.lost FROM domains d,\n"
 		"      verdict('kill ' || d.word) v WHERE d.level = 'rack' ORDER BY v.lost DESC\"\n\n"
 		"Exit status: 0 success; 1 invalid file; 2 usage error or failed query; 3 read or write\n"
