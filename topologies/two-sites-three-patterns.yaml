@@ -6,10 +6,10 @@ about: |
   vote in another location.
 
   All patterns survive the loss of a site but differ in data loss. 'accounts' is stretched, with a vote in a third site.
-  Either site can fail. Writes continue after half a minute, and nothing is lost. 'website' is active/passive. The
-  passive site takes over but lacks the most recent writes. 'likes' is active/active. It never stops, but loses the
-  writes that a failed site had not yet replicated. Compare them in 'site-lost', and in 'site-work', where the site is
-  shut down in order and no data is lost.
+  Either site can fail. Writes continue within a minute, and nothing is lost. 'website' is active/passive. The
+  passive site takes over but lacks the most recent writes. 'likes' is active/active. The users of a failed site wait
+  70 s until they reach the other one, and writes that it had not yet replicated are lost.
+  Compare them in 'site-lost', and in 'site-work', where the site is shut down cleanly and no data is lost.
   In 'link-cut', both sites are up and connected to Cambridge. Only services with a vote there can decide which side
   continues. 'website' accepts writes in both sites, and those of one side are lost when the link is restored.
 
@@ -24,6 +24,11 @@ topology:
     slo-r2: [acc-4]
   cambridge:
     cam-r1: [acc-vote, cfg-3]
+
+domains:
+  root: {rtt: 3ms}
+links:
+  - {between: [london, slough], rtt: 1ms}
 
 services:
   accounts:

@@ -1,37 +1,42 @@
-/* expect - sums up the result of a step for each service in four categories, for quiz questions */
+/* expect - the right answers to the questions of a lesson, for each service. */
 #ifndef ANALYSIS_EXPECT_H
 #define ANALYSIS_EXPECT_H
 
-#include "engine/state.h"
+#include "analysis/situation.h"
 
-/* From best to worst. */
-enum expectation {
-	EXPECT_SPARE,    /* accepts writes and reads, also after the failure of any one more replica */
-	/* accepts writes and reads, but the failure of one more replica can stop them */
-	EXPECT_NO_SPARE,
-	EXPECT_STOP,     /* writes or reads have stopped; recent writes may be lost */
-	/*
-	 * Acknowledged writes are lost, whether the service stops or not. Either no replica has them,
-	 * or the service runs without them. In a split brain, only one side's writes remain.
-	 */
-	EXPECT_LOSS,
-	EXPECTATIONS
-};
+/* The choices of each topic, from best to worst. A time has the ranges of time_limits(). */
+enum { RUNS_FULLY, RUNS_PARTLY, RUNS_NOT };
+enum { LOSS_NONE, LOSS_POSSIBLE, LOSS_CERTAIN };
+enum { WRITERS_ONE, WRITERS_SEVERAL, WRITERS_NONE };
+enum { CHOICE_YES, CHOICE_NO }; /* of TOPIC_SPARE and TOPIC_WRITES */
+enum { READS_CURRENT, READS_STALE, READS_FAIL };
+#define MAX_CHOICES 5u
+#define NO_CHOICE MAX_CHOICES
 
-/* The worst category among the shards of a service. */
+/* Returns the times below which each choice but the last applies, ending with 0. NULL: no time. */
+const duration *time_limits(enum question_topic topic);
+
 struct expected {
-	enum expectation what;
-	uint32_t shards;  /* number of shards in this category; 0: the service has no shards */
-	uint32_t shard;   /* first of these shards */
-	/* for EXPECT_NO_SPARE: location of a replica whose failure would stop `shard` */
-	domain_id last;
+	uint8_t choice; /* NO_CHOICE if it is unknown */
+	duration time;  /* of a topic with time_limits(); DURATION_NONE if unbounded or unknown */
 };
 
-/*
- * Evaluates all services after the last step. To evaluate several steps together, call it after
- * each of them: a service with EXPECT_LOSS keeps it, unless its data is back. `all` has an element
- * for each service and must be zero before the first call.
- */
-void expect_after_step(const struct state *s, struct expected *all);
+/* The worst shards of a service. */
+struct worst_shards {
+	uint32_t first, n;
+	struct situation now; /* of the first */
+};
+
+/* These are about the state after its last step, and take time for each shard of the service. */
+struct expected expect_answer(const struct state *s, uint32_t service,
+                              struct slide_question question);
+/* The service must have shards. */
+struct worst_shards worst_shards_of(const struct state *s, uint32_t service);
+
+enum judgment {
+	GUESS_NONE, GUESS_RIGHT, GUESS_WRONG,
+	GUESS_OPEN, /* it may come true, such as a loss that depends on what happens next */
+};
+enum judgment judge_guess(enum question_topic topic, struct expected is, unsigned guess);
 
 #endif

@@ -175,6 +175,9 @@ bool state_connected(const struct state *s, domain_id a, domain_id b);
 uint32_t state_need_of_members(const struct state *s, uint32_t shard);
 
 const struct outcome *state_outcome(const struct state *s, uint32_t shard);
+/* enum answer: the best that the clients in a domain get from the replicas that they reach. */
+struct client_answers { uint8_t writes, reads; };
+struct client_answers state_client_answers(const struct state *s, uint32_t shard, domain_id where);
 /* Returns the duration of one part of an RTO, or DURATION_NONE if unknown. Not for RTO_NEEDS. */
 duration rto_part_length(const struct semantics *sem, enum rto_part part);
 void state_service_summary(const struct state *s, uint32_t service, struct summary *ret);

@@ -15,6 +15,8 @@ extern const struct embedded builtin_systems[];
 extern const struct embedded embedded_example;   /* shown when no file is given */
 /* from topologies/lessons, in order, with names such as "1-one-rack" */
 extern const struct embedded builtin_lessons[];
+/* from topologies/exercises, in order, with names such as "e1-three-replicas" */
+extern const struct embedded builtin_exercises[];
 /* src/systems/compared.yaml: results of comparisons with real clusters, by system */
 extern const struct embedded embedded_comparisons;
 /* from src/loader, with placeholders that the program fills in */

@@ -1,107 +1,228 @@
 /*
- * expect - sums up what users can expect of each service: see analysis/expect.h
+ * expect - answers the questions of a lesson from the outcomes that `whatif` reports.
  *
- * Further failures are tried once for each transition. A million shards have only a few of these.
+ * Expensive results are computed once for each transition. A million shards have only a few.
  */
 #include "analysis/expect.h"
 
 #include <string.h>
 
-#include "analysis/analysis_p.h"
+#include "analysis/latency.h"
+#include "base/table.h"
 #include "engine/evaluate.h"
 
-#define NO_REPLICA UINT32_MAX
+#define MS INT64_C(1000)
+#define MINUTE (60 * 1000 * MS)
+#define HOUR (60 * MINUTE)
 
-struct spare_trial {
-	uint32_t last; /* the first replica whose failure would stop writes or reads, or NONE */
-	bool lost_split_writes; /* in the last step, a side of a split brain gave up its writes */
-};
-struct spare_trials { struct table index; VEC(struct spare_trial) all; };
+const duration *time_limits(enum question_topic topic)
+{
+	static const duration rpo[] = {1, MINUTE, HOUR, 0}, rto[] = {1, MINUTE, 5 * MINUTE, HOUR, 0},
+	                      latency[] = {MS, 10 * MS, 50 * MS, 0};
+
+	switch (topic) {
+	case TOPIC_RPO: return rpo;
+	case TOPIC_RTO: return rto;
+	case TOPIC_LATENCY: return latency;
+	default: return NULL;
+	}
+}
+
+static const struct service *service_of(const struct state *s, uint32_t service)
+{
+	return &engine_model(state_engine(s))->services[service];
+}
+
+/* ---- the worst of all shards ---- */
+
+/* Rates a shard, higher for worse. The result must depend only on its service and transition. */
+typedef uint32_t (*shard_rating)(const struct state *s, uint32_t shard);
+struct worst_rating { uint32_t rating, first, n; };
+
+static struct worst_rating rate_shards(const struct state *s, uint32_t service, shard_rating rate)
+{
+	const struct service *sv = service_of(s, service);
+	CLEANUP(table_release) struct table index = {0};
+	CLEANUP(vec_release) VEC(uint32_t) ratings = {0};
+	struct worst_rating worst = {.first = sv->first_shard};
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		uint32_t i = table_find_or_add(&index, state_transition(s, shard), (uint32_t)ratings.len);
+
+		if (i == ratings.len)
+			vec_push(&ratings, rate(s, shard));
+		if (ratings.at[i] > worst.rating)
+			worst = (struct worst_rating){.rating = ratings.at[i], .first = shard};
+		worst.n += ratings.at[i] == worst.rating;
+	}
+	return worst;
+}
+
+static struct situation situation_of_shard(const struct state *s, uint32_t shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+
+	return situation_of(s, &why);
+}
+
+static uint32_t rate_gravity(const struct state *s, uint32_t shard)
+{
+	struct situation now = situation_of_shard(s, shard);
+
+	return gravity_of(&now);
+}
+
+struct worst_shards worst_shards_of(const struct state *s, uint32_t service)
+{
+	struct worst_rating worst = rate_shards(s, service, rate_gravity);
+
+	return (struct worst_shards){
+		.first = worst.first, .n = worst.n, .now = situation_of_shard(s, worst.first)};
+}
+
+/* ---- answers ---- */
+
+static uint32_t rate_loss(const struct state *s, uint32_t shard)
+{
+	if (state_outcome(s, shard)->data == DATA_SAFE)
+		return LOSS_NONE;
+	return situation_of_shard(s, shard).is_final ? LOSS_CERTAIN : LOSS_POSSIBLE;
+}
 
 static bool is_running(const struct outcome *o)
 {
 	return is_yes_or_partial(o->writes) && is_yes_or_partial(o->reads);
 }
 
-/* Returns the first replica whose failure would stop writes or reads, or NONE. */
-static uint32_t find_vital_replica(const struct state *s, uint32_t shard, transition_id now)
+/* Tries the failure of each replica that is up. */
+static uint32_t rate_spare(const struct state *s, uint32_t shard)
 {
 	struct engine *e = state_engine(s);
+	transition_id now = state_transition(s, shard);
 	uint32_t n = shard_size(engine_model(e), shard);
 	uint8_t gone[MAX_REPLICAS], failures[MAX_REPLICAS] = {0};
 
+	if (!is_running(state_outcome(s, shard)))
+		return CHOICE_NO;
 	memcpy(gone, transition_gone(e, now), n);
 	for (uint32_t i = 0; i < n; i++) {
 		if (gone[i] & ~GONE_EMPTY)
 			continue;
 		failures[i] = GONE_DOWN | GONE_LOST;
 		struct outcome then = outcome_after(e, now, failures, LIMITS_AS_BEFORE);
+
 		failures[i] = 0;
 		if (!is_running(&then))
-			return i;
+			return CHOICE_NO;
 	}
-	return NO_REPLICA;
+	return CHOICE_YES;
 }
 
-static bool lost_split_writes(const struct state *s, uint32_t shard)
-{
-	struct shard_why why = {.replicas = NULL};
-
-	state_why(s, shard, &why);
-	return why.sides_met || why.side_stopped_writing;
-}
-
-static bool has_lost(const struct outcome *o)
-{
-	return o->split || o->data == DATA_LOST || o->step_data >= DATA_STALE ||
-	       (o->step_data == DATA_RECENT_LOST && is_yes_or_partial(o->writes));
-}
-
-static struct expected expected_of_shard(struct spare_trials *t, const struct state *s,
-                                         uint32_t shard)
+static uint32_t rate_writers(const struct state *s, uint32_t shard)
 {
 	const struct outcome *o = state_outcome(s, shard);
-	struct expected e = {EXPECT_SPARE, 1, shard, NO_DOMAIN};
 
-	if (has_lost(o) || !is_running(o)) {
-		e.what = has_lost(o) ? EXPECT_LOSS : EXPECT_STOP;
-		return e;
-	}
-	transition_id now = state_transition(s, shard);
-	uint32_t i = table_find_or_add(&t->index, now, (uint32_t)t->all.len);
-	if (i == t->all.len)
-		vec_push(&t->all, (struct spare_trial){find_vital_replica(s, shard, now),
-		                                       lost_split_writes(s, shard)});
-	if (t->all.at[i].lost_split_writes) {
-		e.what = EXPECT_LOSS;
-	} else if (t->all.at[i].last != NO_REPLICA) {
-		e.what = EXPECT_NO_SPARE;
-		e.last = shard_places(engine_model(state_engine(s)), shard)[t->all.at[i].last];
-	}
-	return e;
+	if (o->split)
+		return WRITERS_SEVERAL;
+	return o->writes == ANSWER_NO ? WRITERS_NONE : WRITERS_ONE;
 }
 
-void expect_after_step(const struct state *s, struct expected *all)
+static unsigned choose_running(const struct summary *sum)
 {
-	const struct model *m = engine_model(state_engine(s));
-	struct spare_trials trials = {.index = {0}};
+	if (sum->writes[ANSWER_YES] == sum->shards && sum->reads[ANSWER_YES] == sum->shards)
+		return RUNS_FULLY;
+	if (sum->writes[ANSWER_NO] == sum->shards && sum->reads[ANSWER_NO] == sum->shards)
+		return RUNS_NOT;
+	return RUNS_PARTLY;
+}
 
-	for (uint32_t i = 0; i < m->nservices; i++) {
-		const struct service *sv = &m->services[i];
+/* In a split brain, each side misses the writes of the others. */
+static unsigned choose_for_clients_of(const struct state *s, uint32_t shard,
+                                      struct slide_question q)
+{
+	struct client_answers got = state_client_answers(s, shard, q.clients);
 
-		if (all[i].shards && all[i].what == EXPECT_LOSS &&
-		    state_outcome(s, all[i].shard)->data != DATA_SAFE)
-			continue;
-		all[i] = (struct expected){.last = NO_DOMAIN};
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-			struct expected e = expected_of_shard(&trials, s, g);
+	if (q.topic == TOPIC_WRITES)
+		return got.writes == ANSWER_NO ? CHOICE_NO : CHOICE_YES;
+	if (got.reads == ANSWER_NO)
+		return READS_FAIL;
+	return got.reads == ANSWER_STALE || state_outcome(s, shard)->split ? READS_STALE
+	                                                                   : READS_CURRENT;
+}
 
-			if (!all[i].shards || e.what > all[i].what)
-				all[i] = e;
-			else
-				all[i].shards += e.what == all[i].what;
-		}
+static unsigned choose_for_clients(const struct state *s, uint32_t service, struct slide_question q)
+{
+	const struct service *sv = service_of(s, service);
+	unsigned worst = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		unsigned choice = choose_for_clients_of(s, shard, q);
+
+		worst = choice > worst ? choice : worst;
 	}
-	vec_free(&trials.all);
-	table_release(&trials.index);
+	return worst;
+}
+
+static duration find_write_latency(const struct state *s, uint32_t service)
+{
+	const struct service *sv = service_of(s, service);
+	struct engine *e = state_engine(s);
+	struct rtts *rtts = rtts_new(engine_model(e), s);
+	duration worst = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct shard_latency latency;
+
+		compute_latency(e, rtts, shard, state_transition(s, shard), &latency);
+		worst = duration_max(worst, latency.of[REQUEST_WRITE].time);
+	}
+	rtts_free(rtts);
+	return worst;
+}
+
+/* A time of DURATION_NONE is longer than all limits if it is unbounded, and else unknown. */
+static struct expected expect_time(enum question_topic topic, duration time, bool is_unbounded)
+{
+	const duration *limits = time_limits(topic);
+	struct expected is = {.time = time};
+
+	while (limits[is.choice] && (time == DURATION_NONE || time >= limits[is.choice]))
+		is.choice++;
+	if (time == DURATION_NONE && !is_unbounded)
+		is.choice = NO_CHOICE;
+	return is;
+}
+
+static struct expected expect_choice(unsigned choice)
+{
+	return (struct expected){.choice = (uint8_t)choice, .time = DURATION_NONE};
+}
+
+struct expected expect_answer(const struct state *s, uint32_t service,
+                              struct slide_question question)
+{
+	struct summary sum;
+
+	state_service_summary(s, service, &sum);
+	switch (question.topic) {
+	case TOPIC_RUNS: return expect_choice(choose_running(&sum));
+	case TOPIC_DATA: return expect_choice(rate_shards(s, service, rate_loss).rating);
+	case TOPIC_SPARE: return expect_choice(rate_shards(s, service, rate_spare).rating);
+	case TOPIC_SIDES: return expect_choice(rate_shards(s, service, rate_writers).rating);
+	case TOPIC_RPO: return expect_time(TOPIC_RPO, sum.rpo, sum.data[DATA_LOST] > 0);
+	case TOPIC_RTO: return expect_time(TOPIC_RTO, sum.rto, sum.writes[ANSWER_NO] > 0);
+	case TOPIC_LATENCY: return expect_time(TOPIC_LATENCY, find_write_latency(s, service), false);
+	default: return expect_choice(choose_for_clients(s, service, question));
+	}
+}
+
+enum judgment judge_guess(enum question_topic topic, struct expected is, unsigned guess)
+{
+	if (guess == NO_CHOICE)
+		return GUESS_NONE;
+	if (guess == is.choice)
+		return GUESS_RIGHT;
+	if (is.choice == NO_CHOICE || (topic == TOPIC_DATA && is.choice == LOSS_POSSIBLE))
+		return GUESS_OPEN;
+	return GUESS_WRONG;
 }

@@ -68,6 +68,10 @@ static void offer_lessons(struct typed_line *l)
 {
 	for (const struct embedded *e = builtin_lessons; e->name; e++)
 		offer(&l->offers, strchr(e->name, '-') + 1, NULL);
+	if (!option_named(l->command->options, "grade"))
+		return;
+	for (const struct embedded *e = builtin_exercises; e->name; e++)
+		offer(&l->offers, strchr(e->name, '-') + 1, NULL);
 }
 
 static void offer_kind(const char *name, const char *title, const char *summary, void *context)
@@ -223,7 +227,7 @@ static const struct argument {
 	{"GROUP", offer_shard_names, NULL}, {"ID", offer_ids, NULL}, {"KIND", offer_kinds, NULL},
 	{"LEVEL", NULL, offer_levels}, {"SCENARIO", NULL, offer_scenarios},
 	{"SERVICE", NULL, offer_services}, {"SYSTEM", offer_systems, NULL},
-	{"LESSON", offer_lessons, NULL},
+	{"LESSON", offer_lessons, NULL}, {"ANSWER", offer_files, NULL},
 };
 
 /* Finds a placeholder. The plural "CODES" means a list with commas. */

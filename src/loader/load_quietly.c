@@ -24,7 +24,8 @@ static bool read_regular(struct source *s, const char *path)
 
 static bool has_no_domains(const char *line, size_t len)
 {
-	static const char *const keys[] = {"services:", "lesson:", "rules:", "systems:", "links:",
+	static const char *const keys[] = {"services:", "lesson:", "exercise:", "former_names:",
+	                                   "rules:", "systems:", "links:",
 	                                   "domains:"};
 
 	for (size_t i = 0; i < COUNT_OF(keys); i++)

@@ -87,6 +87,8 @@ static const struct field file_fields[] = {
 	{"services", read_file_services, SECTION_OFFSET(SECTION_SERVICES)},
 	{"scenarios", store_value, SECTION_OFFSET(SECTION_SCENARIOS)},
 	{"lesson", read_file_lesson, SECTION_OFFSET(SECTION_LESSON)},
+	{"exercise", read_file_lesson, SECTION_OFFSET(SECTION_EXERCISE)},
+	{"former_names", store_value, SECTION_OFFSET(SECTION_FORMER_NAMES)},
 	{"rules", store_value, SECTION_OFFSET(SECTION_RULES)},
 	{"doubts", store_value, SECTION_OFFSET(SECTION_DOUBTS)},
 };
@@ -461,8 +463,10 @@ static enum load_result load_with_levels(struct source *source, const char *cons
 			store_file_names(l.builder.model, source);
 			l.model = model_seal(&l.builder);
 			check_loads(&l);
+			read_former_names(&l);
 			read_scenarios(&l);
 			read_lesson(&l);
+			read_exercise(&l);
 		}
 		if (l.model && !l.errors.count) {
 			*ret_model = l.model;

@@ -59,7 +59,8 @@ struct entry {
 /* Sections that are read after all files are known. Each file can have a part of them. */
 enum section {
 	SECTION_SHARED, SECTION_SYSTEMS, SECTION_DOMAINS, SECTION_LINKS, SECTION_RULES,
-	SECTION_DOUBTS, SECTION_SERVICES, SECTION_SCENARIOS, SECTION_LESSON, NSECTIONS
+	SECTION_DOUBTS, SECTION_SERVICES, SECTION_SCENARIOS, SECTION_LESSON, SECTION_EXERCISE,
+	SECTION_FORMER_NAMES, NSECTIONS
 };
 
 struct entries {
@@ -127,7 +128,7 @@ struct record {
 	X(file) X(attribute) X(link) X(shared) X(system) X(parameter) X(fallback) X(repair) X(remote) \
 	X(premise) X(doubt) X(service) \
 	X(need) X(from) X(only_group) X(generate) X(replica) X(target) X(played) X(lesson) X(rule) \
-	X(settings)
+	X(exercise) X(assigned) X(settings)
 #define X(name) extern const struct record name##_record;
 RECORDS(X)
 #undef X
@@ -595,6 +596,12 @@ void read_survive(struct loader *l, void *service, const struct field *field);
 /* These need the sealed model. */
 void read_scenarios(struct loader *l);
 void read_lesson(struct loader *l);
+/* Comes before the sections with actions, which accept these names. */
+void read_former_names(struct loader *l);
+
+/* ---- exercise_section.c ---- */
+
+void read_exercise(struct loader *l);
 
 /* ---- attributes.c: fields for the attributes of a domain ---- */
 

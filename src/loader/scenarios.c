@@ -195,17 +195,57 @@ void read_scenarios(struct loader *l)
 	m->scenarios = ARENA_MOVE(&m->arena, &p.scenarios, &m->nscenarios);
 }
 
+/* ---- former names ---- */
+
+#define MAX_FORMER_NAMES 1000 /* each unknown word of an action is compared with all */
+
+static bool is_current_name(const struct model *m, const char *name)
+{
+	place_id unused;
+
+	return service_named(m, name, strlen(name)) != NO_SERVICE ||
+	       resolve_place(m, name, strlen(name), &unused, NULL, 0, NULL) != RESOLVE_UNKNOWN;
+}
+
+void read_former_names(struct loader *l)
+{
+	struct model *m = l->model;
+	VEC(struct former_name) names = {0};
+
+	SECTION_EACH(e, l, SECTION_FORMER_NAMES, "a mapping from former names to current ones") {
+		struct scalar current = take_text(l, "the name of a service or a domain");
+
+		if (!current.text || names.len > MAX_FORMER_NAMES)
+			continue;
+		if (names.len == MAX_FORMER_NAMES)
+			error_at(l, TOO_MANY_NODES, e.now.pos, "more than %d former names", MAX_FORMER_NAMES);
+		else if (!is_current_name(m, current.text))
+			error_at(l, UNKNOWN_DOMAIN, current.pos, "no service or domain is named '%s'",
+			         shown(l, current.text));
+		vec_push(&names, (struct former_name){.former = arena_strdup(&m->arena, e.now.name),
+		                                      .current = copy_text(m, current)});
+	}
+	m->former_names = ARENA_MOVE(&m->arena, &names, &m->nformer_names);
+}
+
 /* ---- the lesson ---- */
 
 struct lesson_text {
 	struct scalar by_act[4]; /* by enum lesson_act */
+	setting_list questions;
 };
+
+static void read_question_texts(struct loader *l, void *target, const struct field *field)
+{
+	take_texts(l, FIELD_TARGET(target, field), "a question such as 'rto'");
+}
 
 RECORD(lesson, "a mapping of say, show, ask or do", NULL,
 	[LESSON_SAY] = {"say", read_setting, LESSON_SAY * sizeof(struct scalar)},
 	[LESSON_SHOW] = {"show", read_setting, LESSON_SHOW * sizeof(struct scalar)},
 	[LESSON_ASK] = {"ask", read_setting, LESSON_ASK * sizeof(struct scalar)},
-	[LESSON_DO] = {"do", read_setting, LESSON_DO * sizeof(struct scalar)});
+	[LESSON_DO] = {"do", read_setting, LESSON_DO * sizeof(struct scalar)},
+	{"questions", read_question_texts, offsetof(struct lesson_text, questions)});
 
 /*
  * Determines the type of a step by its key other than `say`. If there are several or none, reports
@@ -249,29 +289,87 @@ static place_id find_shown(struct loader *l, struct scenario_reader *p, struct s
 	return NO_PLACE;
 }
 
+/* Parses "rto", or "reads in west". Returns false after an error. */
+static bool parse_question(struct loader *l, struct scenario_reader *p, struct scalar s,
+                           struct slide_question *ret)
+{
+	static const char *const words[QUESTION_TOPICS] = {
+		[TOPIC_RUNS] = "runs", [TOPIC_DATA] = "data", [TOPIC_SPARE] = "spare",
+		[TOPIC_SIDES] = "sides", [TOPIC_RPO] = "rpo", [TOPIC_RTO] = "rto",
+		[TOPIC_LATENCY] = "latency", [TOPIC_WRITES] = "writes in ", [TOPIC_READS] = "reads in ",
+	};
+
+	for (enum question_topic topic = 0; topic < QUESTION_TOPICS; topic++) {
+		size_t len = strlen(words[topic]);
+		bool has_clients = topic >= TOPIC_WRITES;
+
+		if (strncmp(s.text, words[topic], len + !has_clients) != 0)
+			continue;
+		*ret = (struct slide_question){.topic = topic, .clients = NO_DOMAIN};
+		if (!has_clients)
+			return true;
+		s.text += len;
+		ret->clients = find_shown(l, p, s);
+		if (ret->clients != NO_PLACE && ret->clients >= p->m->ndomains)
+			error_at(l, NOT_A_TREE_DOMAIN, s.pos, "clients must be in a domain of the topology");
+		return ret->clients < p->m->ndomains;
+	}
+	add_hint(l, error_at(l, UNKNOWN_WORD, s.pos, "unknown question '%s'", shown(l, s.text)),
+	         "use runs, data, spare, sides, rpo, rto, latency, 'writes in DOMAIN' or "
+	         "'reads in DOMAIN'");
+	return false;
+}
+
+static void parse_questions(struct loader *l, struct scenario_reader *p, const setting_list *texts,
+                            struct lesson_step *step)
+{
+	VEC(struct slide_question) questions = {0};
+
+	if (texts->len > MAX_QUESTIONS) {
+		error_at(l, BAD_LESSON, texts->at[MAX_QUESTIONS].pos,
+		         "a lesson step can have at most %u questions", MAX_QUESTIONS);
+		return;
+	}
+	VEC_EACH(text, texts) {
+		struct slide_question question;
+
+		if (parse_question(l, p, *text, &question))
+			vec_push(&questions, question);
+	}
+	step->questions = ARENA_MOVE(&p->m->arena, &questions, &step->nquestions);
+}
+
+static void add_lesson_step(struct loader *l, struct scenario_reader *p,
+                            const struct lesson_text *text, struct lesson_step step)
+{
+	struct scalar what = text->by_act[step.act];
+	step_list steps = {0};
+
+	step.say = copy_text(p->m, text->by_act[LESSON_SAY]);
+	if (step.act == LESSON_SHOW)
+		step.show = find_shown(l, p, what);
+	if (step.act == LESSON_ASK || step.act == LESSON_DO)
+		parse_steps(l, p, what, BAD_LESSON, &steps);
+	step.steps = ARENA_MOVE(&p->m->arena, &steps, &step.nsteps);
+	parse_questions(l, p, &text->questions, &step);
+	vec_push(&p->lesson, step);
+}
+
 static void read_lesson_step(struct loader *l, struct scenario_reader *p)
 {
 	struct lesson_text text = {0};
 	struct lesson_step step = {.show = NO_PLACE, .pos = current_event(l)->pos};
 	struct src_pos seen[MAX_FIELDS] = {{0}};
 	size_t before = l->errors.count;
-	step_list steps = {0};
 
 	if (!is_at(l, EVENT_MAPPING) && !is_empty_value(l)) {
 		report_wrong_type(l, lesson_record.expected);
 		return;
 	}
 	record_read(l, &lesson_record, &text, seen);
-	if (l->errors.count != before || !find_step_type(l, step.pos, seen, &step.act))
-		return;
-	struct scalar what = text.by_act[step.act];
-	step.say = copy_text(p->m, text.by_act[LESSON_SAY]);
-	if (step.act == LESSON_SHOW)
-		step.show = find_shown(l, p, what);
-	if (step.act == LESSON_ASK || step.act == LESSON_DO)
-		parse_steps(l, p, what, BAD_LESSON, &steps);
-	step.steps = ARENA_MOVE(&p->m->arena, &steps, &step.nsteps);
-	vec_push(&p->lesson, step);
+	if (l->errors.count == before && find_step_type(l, step.pos, seen, &step.act))
+		add_lesson_step(l, p, &text, step);
+	vec_free(&text.questions);
 }
 
 void read_lesson(struct loader *l)

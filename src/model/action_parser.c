@@ -118,13 +118,48 @@ static bool complain_of_verb(struct parser *p, const char *word)
 
 /* ---- operands ---- */
 
+static void add_current_name(struct strbuf *sb, const struct model *m, const char *name, size_t len)
+{
+	ARRAY_EACH(n, m->former_names, m->nformer_names)
+		if (strlen(n->former) == len && !memcmp(n->former, name, len)) {
+			sb_add(sb, n->current);
+			return;
+		}
+	sb_addn(sb, name, len);
+}
+
+/* Returns a path in which each former name is replaced by the current one. */
+static const char *with_current_names(const struct parser *p, const char *word)
+{
+	struct strbuf path = {0};
+
+	while (*word) {
+		size_t len = strcspn(word, "/"), slash = word[len] == '/';
+
+		add_current_name(&path, p->m, word, len);
+		sb_addn(&path, "/", slash);
+		word += len + slash;
+	}
+	return sb_to_arena(&path, p->arena);
+}
+
+static bool find_renamed_place(const struct parser *p, const char *word, place_id *ret)
+{
+	const char *current = with_current_names(p, word);
+
+	return resolve_place(p->m, current, strlen(current), ret, NULL, 0, NULL) == RESOLVE_OK;
+}
+
 static bool parse_place(struct parser *p, const char *word, place_id *ret)
 {
 	size_t len = strlen(word);
 	const char *released;
 	enum resolve_result found = resolve_place(p->m, word, len, ret, NULL, 0, NULL);
 
-	if (found == RESOLVE_OK || (found == RESOLVE_UNKNOWN && find_other_name(p->m, word, ret)))
+	if (found == RESOLVE_OK)
+		return true;
+	if (found == RESOLVE_UNKNOWN &&
+	    (find_renamed_place(p, word, ret) || find_other_name(p->m, word, ret)))
 		return true;
 	p->why = resolve_why(p->m, word, len, p->arena, &released);
 	if (p->released)
@@ -165,6 +200,9 @@ static bool parse_service(struct parser *p, const char *word, struct action *ret
 	uint32_t last = p->actions.len ? p->actions.at[p->actions.len - 1].shard : NO_SHARD;
 
 	if (find_service_or_shard(p->m, word, last, &ret->service, &ret->shard))
+		return true;
+	if (ret->service == NO_SERVICE &&
+	    find_service_or_shard(p->m, with_current_names(p, word), last, &ret->service, &ret->shard))
 		return true;
 	if (ret->service == NO_SERVICE)
 		return complain_of_service(p, word, len);

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Generates a C file with embedded data: systems and their comparisons with real clusters, the example
-# topology, lessons, import formats and JSON schemas.
+# topology, lessons, exercises, import formats and JSON schemas.
 #
 #	embed.sh OUT.c
 set -eu
@@ -32,6 +32,17 @@ entry() {
 	printf '{ "%s", (const char *)%s, sizeof(%s) - 1 }' "$1" "$2" "$2"
 }
 
+# Prints the table of a directory in topologies, whose files begin with their number.
+numbered() {
+	rows=
+	for name in $(cd "$here/../../topologies/$1" && printf '%s\n' *.yaml | sort -n); do
+		array "$1_${name%%-*}" "$here/../../topologies/$1/$name"
+		rows="$rows	$(entry "${name%.yaml}" "$1_${name%%-*}"),
+"
+	done
+	printf 'const struct embedded builtin_%s[] = {\n%s\t{ 0 },\n};\n\n' "$1" "$rows"
+}
+
 {
 	printf '/* Made by embed.sh: do not edit. */\n#include "exports/kind_texts_p.h"\n#include "loader/builtin_systems.h"\n\n'
 	n=0
@@ -44,14 +55,8 @@ entry() {
 "
 	done
 	printf 'const struct embedded builtin_systems[] = {\n%s\t{ 0 },\n};\n\n' "$rows"
-	rows=
-	for file in "$here"/../../topologies/lessons/*.yaml; do
-		name=$(basename "$file" .yaml)
-		array "lesson_${name%%-*}" "$file"
-		rows="$rows	$(entry "$name" "lesson_${name%%-*}"),
-"
-	done
-	printf 'const struct embedded builtin_lessons[] = {\n%s\t{ 0 },\n};\n\n' "$rows"
+	numbered lessons
+	numbered exercises
 	array comparisons "$comparisons"
 	printf 'const struct embedded embedded_comparisons = %s;\n\n' "$(entry compared.yaml comparisons)"
 	array example "$example"

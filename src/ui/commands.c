@@ -424,7 +424,7 @@ const struct ui_command ui_commands[] = {
 	{"predict", MODE_PANELS | MODE_SERVICES, {'p'},
 	 "quiz mode: predict first, then see", .run = lesson_toggle_quiz},
 	{"present", MODE_PANELS | MODE_SERVICES | MODE_SLIDES, {'P'},
-	 "presentation mode: large letters", .run_with = ui_toggle, VIEW_STAGE},
+	 "presentation mode: slides for an audience", .run_with = ui_toggle, VIEW_STAGE},
 	{"search", MODE_LISTS, {'/'},
 	 "find a name in the list that is shown; in help, a word", .run_with = run_prompt, PROMPT_SEARCH},
 	{"search-next", MODE_LISTS, {'n'}, "next match", .run_with = search_again, 1},

@@ -174,10 +174,10 @@ void ui_view(struct ui *ui, struct grid *g)
 void ui_draw_presentation(struct ui *ui, int w, int h, struct grid *g)
 {
 	const struct view *stage = ui->views[VIEW_STAGE];
-	struct rect r = {0, 1, w, h - 1};
+	struct rect r = {1, 1, w - 2, h - 1};
 
 	grid_reset(g, w, h);
-	struct pen title = pen_at(g, 0, 0, w);
+	struct pen title = pen_at(g, r.x, 0, r.w);
 	presentation_follow(ui);
 	stage->prepare(ui, r);
 	if (presentation_is_black(ui))

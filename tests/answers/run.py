@@ -5,6 +5,8 @@
   imports/*.jsonl   exports and what they become: see import_cases.py
   clusters.py       commands that read a cluster with mock tools: see mock_tools.py
                     failing_commands.py and members.py have more of these
+  exercises.py      solutions of the exercises, cheats, and grading a class
+  slides.py         the slides of each lesson, compared with `whatif`
 
 A case in which a tool hangs takes a minute. It is skipped if FAULTLINE_CASES is set to less than 100%.
 """
@@ -20,9 +22,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 sys.dont_write_bytecode = True
 import command_cases
+import exercises
 import failing_commands
 import import_cases
 import members
+import slides
 from mock_tools import MockCase
 from program import Miss, Program
 
@@ -31,7 +35,7 @@ TALLY = os.path.join(HERE, "../tools/tally")
 
 
 def all_cases():
-    cases = members.CASES + failing_commands.CASES
+    cases = members.CASES + failing_commands.CASES + exercises.CASES + slides.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
             cases += kind.read(path)

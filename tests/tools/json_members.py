@@ -19,6 +19,7 @@ WRITERS = {"batches": "batches_report.c returns_report.c", "can": "can_report.c 
            "compare": "compare.c", "cuts": "cuts.c",
            "check": "check/check_json.c check/tolerances.c check/diagnostics.c",
            "diff": "diff/diff_json.c common_parts.c", "import": "../imports/write_placement.c",
+           "lesson": "../course/grade_report.c",
            "latency": "latency_report.c", "log": "explorations.c", "now": "export_status.c",
            "odds": "odds_report.c loss_report.c common_parts.c", "revive": "revive_report.c", "rules": "rules_report.c",
            "sql": "sql_rows.c", "suggest": "suggest_report.c common_parts.c",
@@ -38,6 +39,7 @@ RUNS = (["import", *FILES, "--format=json", "-o", "/dev/null", "--force"],
         ["whatif", "topologies/raft-two-azs.yaml", "slow", "a-2", "300ms", "--format=json"],
         ["whatif", KAFKA, "--load=60%", "kill", "us-east-1a", "--format=json"],
         ["can", KAFKA, "--load=60%", "drain", "us-east-1a", "--format=json"],
+        ["lesson", "e1", "--grade", "topologies/exercises", "tests/cases/lesson-grades", "--format=json"],
         ["check", "--record", "--quiet", KAFKA], ["trend", KAFKA, "--format=json"],
         ["check", "--record", "--quiet", EDGE], ["trend", EDGE, "--format=json"],
         ["--plain", KAFKA], ["log", "--format=json"], ["log", "1", "--format=json"],
@@ -62,7 +64,7 @@ NAMES = [(r"((?:^|\.)tolerance\.(?:writes|reads|data)\.)[^.]+", r"\1LEVEL"),
 ALIKE = (("writes", "reads", "data"), ("write", "read"), ("old", "new", "gone"), ("from", "to"), ("median", "worst"),
          ("loosened", "tightened"), ("errors", "warnings", "notes"), ("weaker", "stronger"))
 # Columns of CSV tables, and the name of an object.
-NOT_MEMBERS = (("batches", "down"), ("trend", "target"), ("trend", "level"), ("now", "now"),
+NOT_MEMBERS = (("batches", "down"), ("lesson", "problems"), ("trend", "target"), ("trend", "level"), ("now", "now"),
                *(("cuts", key) for key in ("writes", "reads", "data", "domain", "services")))
 
 Types = Dict[str, List[str]] # of each path

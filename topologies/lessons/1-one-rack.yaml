@@ -2,34 +2,37 @@ faultline: 1
 title: One rack
 about: >-
   Replicas help only if a single event can't reach all of them. Many expect three replicas to survive a
-  fire. Afterwards ask which two machines have to fail until 'apart' stops, too.
+  fire. Afterwards ask which two machines have to fail before spread-db stops.
 
 levels: [rack, machine]
 topology:
-  rack-1: [one, two, three]
-  rack-2: [four]
-  rack-3: [five]
+  rack-1: [m1, m2, m3]
+  rack-2: [m4]
+  rack-3: [m5]
 
 services:
-  together: {system: raft, replicas: [one, two, three]}
-  apart: {system: raft, replicas: [one, four, five]}
+  packed-db: {system: raft, replicas: [m1, m2, m3]}
+  spread-db: {system: raft, replicas: [m1, m4, m5]}
+former_names: {together: packed-db, apart: spread-db, one: m1, two: m2, three: m3, four: m4, five: m5}
 
 lesson:
   - say: >-
-      A room with three racks of machines. Two services have three replicas each: three machines with
-      the same data, so that one may fail.
-  - say: The replicas of 'together' are in one rack. Those of 'apart' are in three racks.
+      A room with three racks of machines. Two databases have three replicas each: three machines with
+      the same data, so that one may fail. One of them, the leader, puts the writes in order.
+  - say: The replicas of packed-db are in one rack. Those of spread-db are in three racks.
     show: rack-1
-  - say: The machine called 'one' fails. Both services have a replica on it.
-    ask: kill one
+  - say: Machine m1 fails. Both databases have their leader on it.
+    ask: kill m1
   - say: >-
       Both keep running. Two of three replicas are up, and two are a majority: enough to choose a new
-      leader and to accept writes. But neither service can lose a second replica now.
+      leader and to accept writes. But neither database can lose a second replica now.
   - say: The machine is repaired. It copies what it missed.
-    do: heal one
-  - say: Now rack-1 burns, with everything in it.
+    do: heal m1
+  - say: Now a fire breaks out in rack-1, and all of its machines go down.
     ask: kill rack-1
   - say: >-
-      Three replicas did not help 'together', because one fire reached all of them. 'apart' lost a
-      single replica.
-  - say: So don't count replicas. Ask what could take two of them at once.
+      Three replicas did not help packed-db, because one fire reached all of them. Its data is offline,
+      and survives only if a disk does. spread-db lost a single replica.
+  - say: No disk has survived. The rack gets new, empty machines.
+    do: replace rack-1
+  - say: So don't count replicas. Ask what could take two of them at once. Exercise e1 lets you try.

@@ -11,27 +11,29 @@ topology:
   zone-c: [c1]
 
 services:
-  three: {system: raft, replicas: [a1, a2, b1]}
-  five: {system: raft, replicas: [a1, a2, a3, b1, b2]}
-  third: {system: raft, replicas: [a1, a2, b1, b2, {at: c1, role: witness}]}
+  small-db: {system: raft, replicas: [a1, a2, b1]}
+  large-db: {system: raft, replicas: [a1, a2, a3, b1, b2]}
+  witness-db: {system: raft, replicas: [a1, a2, b1, b2, {at: c1, role: witness}]}
+former_names: {three: small-db, five: large-db, third: witness-db}
 
 lesson:
   - say: >-
       A zone is a building with its own power and network. Each replica has a vote, and a service
       accepts writes while more than half of all its votes are up.
   - say: >-
-      'three' and 'five' are in our two large zones. 'third' has its fifth vote in a small third zone:
+      small-db and large-db are in our two large zones. witness-db has its fifth vote in a small third zone:
       a witness, which only votes and has no data.
     show: zone-c
   - say: Zone b loses its power.
     ask: kill zone-b
+    questions: [runs]
   - say: All keep running with the votes that are up. It looks as if two zones were enough.
   - say: Zone b is back. Next time the other zone fails.
     do: heal zone-b
   - say: Zone a loses its power.
     ask: kill zone-a
   - say: >-
-      Two more replicas did not help 'five'. An odd number has no halves: one of two zones always has
+      Two more replicas did not help large-db. An odd number has no halves: one of two zones always has
       more than half of the votes, and that zone must not fail.
   - say: >-
       Six replicas, three in each zone? Then half of them are up, and half is not more than half. Now

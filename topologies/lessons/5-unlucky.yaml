@@ -2,31 +2,34 @@ faultline: 1
 title: Drained, and then unlucky
 about: >-
   Maintenance uses up a spare replica, so a service needs two. Many expect a drained rack to cost
-  nothing. Afterwards let r1 and r2 fail together, and look at the data of 'three'.
+  nothing. Afterwards let r1 and r2 fail together, and look at the data of small-db.
 
 levels: [rack]
 topology: {r1: {}, r2: {}, r3: {}, r4: {}, r5: {}}
 
 services:
-  three: {system: raft, replicas: [r1, r2, r3]}
-  five: {system: raft, replicas: [r1, r2, r3, r4, r5]}
+  small-db: {system: raft, replicas: [r1, r2, r3]}
+  large-db: {system: raft, replicas: [r1, r2, r3, r4, r5]}
+former_names: {three: small-db, five: large-db}
 
 lesson:
   - say: >-
-      Five racks. 'three' has replicas in three of them, 'five' in all. Today the machines of rack 1 get
+      Five racks. small-db has replicas in three of them, large-db in all. Today the machines of rack 1 get
       new software, so we shut them down as planned. That is called draining.
   - say: Rack 1 is shut down. Nothing has failed.
     ask: drain r1
+    questions: [runs, spare]
   - say: >-
       Nothing stops, and nothing is lost: the leader handed over before it went down. But look at what
-      is left: the maintenance has used up the spare replica of 'three'.
+      is left: the maintenance has used up the spare replica of small-db.
   - say: The update takes an hour. After ten minutes rack 2 loses its power.
     ask: kill r2
   - say: >-
-      One accident, and 'three' stops. Nobody made a mistake: a planned outage and an unplanned one came
+      One accident, and small-db stops. Nobody made a mistake: a planned outage and an unplanned one came
       together. That happens wherever something is updated every week.
-  - say: What brings 'three' back soonest? Not the electrician. Rack 1 is healthy.
+  - say: The electrician needs hours. But rack 1 is healthy, so we cancel the update and start it.
     ask: heal r1
+    questions: [runs, spare]
   - say: >-
       So before you drain, know how to undo it quickly. And a service that must survive an accident
       during maintenance needs two spares: five replicas, not three.

@@ -51,7 +51,7 @@ static const struct option_row explore_options[] = {
 	TOPOLOGY_ROW,
 	NODES_ROW,
 	OPTION_ROW(0, "present", OPTION_FLAG, present,
-	           .help = "presentation mode with large text"),
+	           .help = "presentation mode: slides for an audience"),
 	SCREEN_ROWS,
 	JOURNAL_ROWS,
 	OPTION_ROW(0, "no-journal", OPTION_FLAG, no_journal, .help = "don't save this session"),

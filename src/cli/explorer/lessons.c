@@ -9,9 +9,9 @@
 #include "cli/error_messages_p.h"
 #include "cli/read_files_p.h"
 
-const struct embedded *find_lesson(const char *word)
+static const struct embedded *find_builtin(const struct embedded *all, const char *word)
 {
-	for (const struct embedded *e = builtin_lessons; e->name; e++) {
+	for (const struct embedded *e = all; e->name; e++) {
 		size_t number = strcspn(e->name, "-");
 
 		if ((strlen(word) == number && !strncmp(word, e->name, number)) ||
@@ -19,6 +19,16 @@ const struct embedded *find_lesson(const char *word)
 			return e;
 	}
 	return NULL;
+}
+
+const struct embedded *find_lesson(const char *word)
+{
+	return find_builtin(builtin_lessons, word);
+}
+
+const struct embedded *find_exercise(const char *word)
+{
+	return find_builtin(builtin_exercises, word);
 }
 
 const struct embedded *lesson_of_source(const char *name)
@@ -42,17 +52,35 @@ int open_builtin_lesson(struct command_input *s, const struct options *set,
 	return command_input_open_embedded(s, set, &named);
 }
 
-int open_lesson(struct command_input *s, const struct invocation *in, const char *word)
+static int report_no_lesson(const char *word)
 {
-	const struct embedded *lesson = find_lesson(word);
+	return report_argument_error("'%s' has no 'lesson' section; see 'man 5 faultline'", word);
+}
+
+int open_lesson_or_exercise(struct command_input *s, const struct invocation *in, const char *word)
+{
+	const struct embedded *lesson = find_lesson(word), *exercise = find_exercise(word);
 
 	if (lesson)
 		return open_builtin_lesson(s, &in->set, lesson);
+	if (exercise)
+		return command_input_open_embedded(s, &in->set, exercise);
 	if (!strpbrk(word, "./") && strcmp(word, "-") != 0)
 		return report_argument_error("unknown lesson '%s'; run 'faultline lesson' to list them",
 		                             word);
 	int status = command_input_open(s, in, &(struct files){&word, 1});
-	if (status == EXIT_OK && !s->model->nlesson)
-		return report_argument_error("'%s' has no 'lesson' section; see 'man 5 faultline'", word);
-	return status;
+
+	if (status != EXIT_OK || s->model->nlesson || s->model->exercise)
+		return status;
+	if (in->set.start || in->set.grade)
+		return report_argument_error("'%s' has no 'exercise' section; name the exercise before "
+		                             "the answer", word);
+	return report_no_lesson(word);
+}
+
+int open_lesson(struct command_input *s, const struct invocation *in, const char *word)
+{
+	int status = open_lesson_or_exercise(s, in, word);
+
+	return status == EXIT_OK && !s->model->nlesson ? report_no_lesson(word) : status;
 }

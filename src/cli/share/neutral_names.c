@@ -261,7 +261,7 @@ struct model *copy_with_neutral_names(const struct model *m)
 		shorten_position(&s->pos, 0);
 	}
 	r.to->title = r.to->about = "";
-	r.to->nlesson = r.to->nrules = 0;
+	r.to->nlesson = r.to->nrules = r.to->nformer_names = 0;
 	if (strlen(r.to->currency) > strlen("EUR"))
 		r.to->currency = "";
 	for (uint32_t i = 0; i < r.to->nfiles; i++)

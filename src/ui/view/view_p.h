@@ -188,6 +188,18 @@ const char *replica_role_name(const struct ui *ui, uint32_t shard, uint32_t i);
 /* Returns the word for a role: "replica", "standby". */
 const char *role_word(uint8_t role);
 
+/* ---- the grid as a picture (replicas/grid_picture.c) ---- */
+
+struct replicas;
+struct replicas *grid_picture_new(void);
+void grid_picture_free(struct replicas *picture);
+/*
+ * Draws the current state into `sheet`, with a margin of one cell beside `w` columns. It gets
+ * the rows that it needs, about `h` at most. `lit` is a place to highlight, or NO_PLACE.
+ */
+void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *sheet, int w, int h,
+                       place_id lit);
+
 /* ---- lesson: slides and quiz questions; its state is in lesson_p.h ---- */
 
 /*

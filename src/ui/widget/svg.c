@@ -165,7 +165,7 @@ static void add_lines(struct strbuf *sb, const struct screen_recording *r, const
 	}
 }
 
-/* ---- half blocks, which large letters consist of ---- */
+/* ---- half blocks ---- */
 
 static bool is_half(const struct cell *c)
 {

@@ -180,13 +180,4 @@ void sb_add_keys(struct strbuf *sb, const int32_t *keys, size_t n);
 /* Parses a key in the notation of ui_type. Returns its length in bytes, or 0 if it isn't valid. */
 size_t key_read(const char *text, int32_t *ret);
 
-/* ---- large letters (letters.c) ---- */
-
-/* Sizes. From LETTERS_LARGE on, each is larger by the same amount. */
-enum { LETTERS_SMALL = 1, LETTERS_LARGE, LETTERS_HUGE };
-int letters_cells(const char *text, int size);
-/* Includes half a row above the letter. If its height is even, another half row is free below. */
-int letters_rows(int size);
-void letters_put(struct pen p, enum text_style ink, const char *text, int size);
-
 #endif

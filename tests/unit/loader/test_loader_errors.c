@@ -437,6 +437,9 @@ static const struct wrong wrongs[] = {
 	{ SERVICE "lesson:\n  - {do: ''}\n", "FL076", 10, 10, "without actions", NULL, 0 },
 	{ SERVICE "lesson:\n  - {ask: kill n1, do: heal}\n", "FL028", 10, 20, "only one of 'show', 'ask' and 'do'", "two steps", 10 },
 	{ SERVICE "lesson:\n  - kill n1\n", "FL022", 10, 5, "expected a mapping of say, show, ask or do, found text", NULL, 0 },
+	{ SERVICE "lesson:\n  - {ask: kill n1, questions: [why]}\n", "FL043", 10, 32, "unknown question 'why'", "runs, data", 0 },
+	{ SERVICE "lesson:\n  - {ask: kill n1, questions: [reads in n7]}\n", "FL030", 10, 32, "n7", NULL, 0 },
+	{ SERVICE "former_names: {old: n7}\n", "FL030", 9, 21, "no service or domain is named 'n7'", NULL, 0 },
 	{ SERVICE "lesson: {say: it}\n", "FL022", 9, 9, "expected a list of a lesson's steps", NULL, 0 },
 	{ SERVICE "about: [it]\n", "FL022", 9, 8, "expected text, found a list", NULL, 0 },
 

@@ -51,62 +51,72 @@ static bool can_spare_any(const struct state *s, const struct model *m, uint32_t
 	return true;
 }
 
-static void assert_expected(const struct state *s, const struct model *m, const struct expected *is, uint32_t service,
-                            unsigned seen[EXPECTATIONS])
+static unsigned choice_of(const struct state *s, uint32_t service, enum question_topic topic)
 {
-	const struct outcome *o = state_outcome(s, is->shard);
+	return expect_answer(s, service, (struct slide_question){topic, NO_DOMAIN}).choice;
+}
 
-	assert_int_equal(model_service_of(m, is->shard), service);
-	seen[is->what]++;
-	if (is->what == EXPECT_STOP)
-		assert_false(both_go_on(*o));
-	if (is->what == EXPECT_LOSS)
-		assert_true(o->split || o->data != DATA_SAFE);
-	if (is->what > EXPECT_NO_SPARE || !stands_apart(m, is->shard))
+struct seen_answers { unsigned runs[3], spare[2]; };
+
+/* Looks at each shard, and tries each further failure. */
+static void assert_expected(const struct state *s, const struct model *m, uint32_t service,
+                            struct seen_answers *seen)
+{
+	const struct service *sv = &m->services[service];
+	bool all_run = true, some_answer = false, all_safe = true, has_spare = true, are_apart = true;
+
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		const struct outcome *o = state_outcome(s, g);
+
+		all_run &= o->writes == ANSWER_YES && o->reads == ANSWER_YES;
+		some_answer |= o->writes != ANSWER_NO || o->reads != ANSWER_NO;
+		all_safe &= o->data == DATA_SAFE;
+		has_spare &= both_go_on(*o) && can_spare_any(s, m, g);
+		are_apart &= stands_apart(m, g);
+	}
+	assert_int_equal(choice_of(s, service, TOPIC_RUNS) == RUNS_FULLY, all_run);
+	assert_int_equal(choice_of(s, service, TOPIC_RUNS) == RUNS_NOT, !some_answer);
+	assert_int_equal(choice_of(s, service, TOPIC_DATA) == LOSS_NONE, all_safe);
+	seen->runs[choice_of(s, service, TOPIC_RUNS)]++;
+	if (!are_apart)
 		return;
-	assert_true(both_go_on(*o));
-	assert_int_equal(is->what == EXPECT_SPARE, can_spare_any(s, m, is->shard));
-	if (is->what == EXPECT_NO_SPARE)
-		assert_false(both_go_on(
-			*evaluate_outcome(state_engine(s), evaluate_if_killed(s, is->shard, is->last))));
+	assert_int_equal(choice_of(s, service, TOPIC_SPARE) == CHOICE_YES, has_spare);
+	seen->spare[has_spare]++;
 }
 
 static void expectations__are_what_one_more_death_shows(void **state)
 {
 	struct rng r = rng_seeded(first_seed(SEED));
-	unsigned seen[EXPECTATIONS] = {0};
+	struct seen_answers seen = {0};
 
 	(void)state;
 	print_message("seed %llu\n", (unsigned long long)first_seed(SEED));
 	for (uint32_t round = 0, rounds = random_cases(400); round < rounds; round++) {
 		struct plan plan;
 		struct strbuf text = {0};
-		struct expected *all;
 
 		plan_make(&plan, &r);
 		sb_add_plan(&text, &plan, IN_ORDER);
 		struct model *m = given_model(sb_text(&text));
 		struct engine *e = engine_new(m);
 		struct state *s = state_new(e);
-		for (uint32_t kills = 1 + rng_below(&r, 2); kills; kills--) {
+		for (uint32_t kills = rng_below(&r, 3); kills; kills--) {
 			struct action kill = {.verb = rng_percent(&r, 80) ? VERB_KILL : VERB_DRAIN, .other = NO_PLACE,
 			                      .place = 1 + rng_below(&r, m->ndomains - 1), .service = NO_SERVICE, .shard = NO_SHARD};
 
 			state_step(s, &(struct step){&kill, 1}, NULL);
 		}
-		all = xcalloc(m->nservices, sizeof(*all));
-		expect_after_step(s, all);
 		for (uint32_t i = 0; i < m->nservices; i++)
-			if (all[i].shards)
-				assert_expected(s, m, &all[i], i, seen);
-		free(all);
+			if (m->services[i].nshards)
+				assert_expected(s, m, i, &seen);
 		state_free(s);
 		engine_free(e);
 		model_free(m);
 		sb_release(&text);
 	}
-	for (int i = 0; i < EXPECTATIONS; i++)
-		assert_true(cases_are_overridden() || seen[i] > 20);
+	ARRAY_EACH(n, seen.runs, COUNT_OF(seen.runs))
+		assert_true(cases_are_overridden() || *n > 10);
+	assert_true(cases_are_overridden() || (seen.spare[0] > 20 && seen.spare[1] > 20));
 }
 
 /* ---- the built-in lessons ---- */
@@ -145,11 +155,12 @@ static void assert_steps_count(const struct fixture *f, const char *name)
 /* Returns whether the outcomes of some services differ. */
 static bool answers_differ(const struct fixture *f)
 {
-	const struct expected *all = LESSON(f->ui)->outcomes;
+	const struct lesson *l = LESSON(f->ui);
 
-	for (uint32_t i = 1; i < f->m->nservices; i++)
-		if (all[i].what != all[0].what)
-			return true;
+	VEC_EACH(row, &l->rows)
+		for (uint32_t i = 0; i < l->answered.n; i++)
+			if (row->answers[i].choice != l->rows.at[0].answers[i].choice)
+				return true;
 	return false;
 }
 
@@ -169,7 +180,8 @@ static void assert_takes_five_minutes(const struct fixture *f, const char *name)
 
 	for (uint32_t i = 0; i < f->m->nlesson; i++) {
 		words += f->m->lesson[i].say ? count_words(f->m->lesson[i].say) : 0;
-		questions += f->m->lesson[i].act == LESSON_ASK;
+		if (f->m->lesson[i].act == LESSON_ASK)
+			questions += questions_of_slide(&f->m->lesson[i]).n;
 	}
 	seconds = words * 60 / 120 + questions * 30;
 	if (seconds < 100 || seconds > 330)
@@ -192,37 +204,57 @@ static void lessons__ask_what_is_worth_asking(void **state)
 			bool asked = lesson_is_asking(f.ui);
 
 			press(&f, "<Space>");
-			telling += asked && answers_differ(&f);
+			telling += asked && !lesson_is_asking(f.ui) && answers_differ(&f);
 		}
 		if (!telling)
 			fail_msg("%s: no question has answers that differ", e->name);
 		release(&f);
 	}
-	assert_int_equal(n, 8);
+	assert_int_equal(n, 13);
 }
 
-/* Each slide must show its complete text in common sizes. Long answers can be scrolled. */
+/* The text, the whole grid, and the questions or answers need no scrolling. Reasons may. */
+static void assert_slide_fits(struct fixture *f, const char *name, bool with_reasons)
+{
+	const struct lesson *l = LESSON(f->ui);
+	size_t needed = (size_t)l->sheet.lines_y + (l->answered.n ? l->rows.len + 1 : 0);
+
+	if (lesson_is_asking(f->ui) || with_reasons)
+		needed = l->list.n;
+	if (needed > l->list.rows || strstr(screen(f), "more row") || strstr(screen(f), "more column"))
+		fail_msg("%s: slide %u is cut:\n%s", name, l->slide + 1, screen(f));
+}
+
 static void lessons__fit_the_screen(void **state)
 {
-	static const struct { int w, h; } sizes[] = {{80, 24}, {40, 12}, {160, 48}};
+	static const struct { int w, h; } sizes[] = {{80, 24}, {160, 48}};
 
 	(void)state;
 	for (const struct embedded *e = builtin_lessons; e->name; e++)
-		for (size_t i = 0; i < COUNT_OF(sizes); i++) {
-			struct fixture f = open_lesson(e, sizes[i].w, sizes[i].h);
+		ARRAY_EACH(size, sizes, COUNT_OF(sizes)) {
+			struct fixture f = open_lesson(e, size->w, size->h);
 
-			for (uint32_t at = 0; at < f.m->nlesson;) {
-				const struct lesson *l = LESSON(f.ui);
-				bool cut = (int)l->speech.all.len > l->speech_rect.h ||
-				           (sizes[i].h > 24 && (int)l->lines.all.len > l->text_rect.h);
-
-				if (cut && sizes[i].h > 12)
-					fail_msg("%s: slide %u is cut at %dx%d:\n%s", e->name, at + 1, sizes[i].w, sizes[i].h, screen(&f));
+			while (!lesson_is_at_end(f.ui)) {
+				assert_slide_fits(&f, e->name, size->h > 24);
 				press(&f, "<Space>");
-				at = LESSON(f.ui)->slide + (LESSON(f.ui)->slide + 1 == f.m->nlesson);
 			}
+			assert_slide_fits(&f, e->name, size->h > 24);
 			release(&f);
 		}
+}
+
+/* The audience can't scroll to a question. */
+static void questions__fit_a_projector(void **state)
+{
+	(void)state;
+	for (const struct embedded *e = builtin_lessons; e->name; e++) {
+		struct fixture f = open_lesson(e, 80, 24);
+
+		for (press(&f, "P"); !lesson_is_at_end(f.ui); press(&f, "<Space>"))
+			if (slide_sheet_rows(&PRESENTATION(f.ui)->sheet) > 22)
+				fail_msg("%s is cut:\n%s", e->name, screen(&f));
+		release(&f);
+	}
 }
 
 static void a_lesson__goes_back_as_it_came(void **state)
@@ -233,8 +265,10 @@ static void a_lesson__goes_back_as_it_came(void **state)
 		VEC(char *) screens = {0};
 
 		for (uint32_t at = 0; at + 1 < f.m->nlesson; at = LESSON(f.ui)->slide) {
-			vec_push(&screens, xstrdup(screen(&f)));
-			press(&f, "<Space><Up>"); /* Up removes the message about a skipped question */
+			/* going back from the answers leads to the first question */
+			if (!lesson_is_asking(f.ui) || !LESSON(f.ui)->question)
+				vec_push(&screens, xstrdup(screen(&f)));
+			press(&f, "<Space>");
 		}
 		while (screens.len) {
 			char *was = screens.at[--screens.len];
@@ -259,19 +293,22 @@ static void predict__covers_and_asks_first(void **state)
 	assert_shows(press(&f, "p"), "Quiz mode: forecasts are hidden");
 	assert_shows(row(&f, "eu-1"), "you say first");
 	assert_shows(press(&f, "w"), "Quiz mode hides the worst failures");
-	assert_shows(press(&f, "K"), "What happens to each service?   kill eu\n");
+	assert_shows(press(&f, "K"), "After 'kill eu': Does it run? (1 of 2)\n");
 	assert_int_equal(state_position(f.s), 0);
 	assert_shows(press(&f, "<Esc>"), "Nothing changed");
 	assert_int_equal(state_position(f.s), 0);
-	press(&f, "K<Left><Left><Down><Right>");
-	assert_shows(press(&f, "<Space>"), "1 of 2 right");
+	press(&f, "K<Left><Down><Right>");
+	assert_shows(press(&f, "<Space>"), "Is data lost? (2 of 2)");
+	assert_shows(press(&f, "<PgUp>"), "(*) no");
+	assert_int_equal(state_position(f.s), 0);
+	assert_shows(press(&f, "<Space><Space>"), "1 of 2 right");
 	assert_int_equal(state_position(f.s), 1);
-	assert_shows(screen(&f), "you said: stops   right");
-	assert_shows(screen(&f), "you said: spare left   wrong: ");
+	assert_shows(screen(&f), "no (right)");
+	assert_shows(screen(&f), "no (you said yes)");
 	assert_hides(press(&f, "<Space>"), "you said");
 	press(&f, "u]");
-	assert_shows(screen(&f), "What happens to each service?   kill eu\n");
-	assert_shows(press(&f, "<Space><Space>p"), "Quiz mode is off");
+	assert_shows(screen(&f), "After 'kill eu': Does it run? (1 of 2)\n");
+	assert_shows(press(&f, "<Space><Space><Space>p"), "Quiz mode is off");
 	assert_hides(row(&f, "us-1"), "you say first");
 	release(&f);
 }
@@ -283,12 +320,13 @@ static void hands__are_counted_and_most_of_them_answer(void **state)
 	(void)state;
 	press(&f, "pK");
 	press(&f, "<Right>3<Right>12<Left>");
-	assert_shows(row(&f, NULL), "(3) 12 0 0");
+	assert_shows(row(&f, "partly"), "(3) yes 12 partly 0 no");
 	press(&f, "5");
-	assert_shows(row(&f, NULL), "(5) 12 0 0");
-	press(&f, "<Left><Left>20");
-	assert_shows(row(&f, NULL), "5 12 (20) 0");
-	assert_shows(press(&f, "<Space>"), "right, 20 of 37 votes");
+	assert_shows(row(&f, "partly"), "(5) yes 12 partly 0 no");
+	press(&f, "<Left>20");
+	assert_shows(row(&f, "partly"), "5 yes 12 partly (20) no");
+	assert_shows(press(&f, "<Space><Space>"), "no (20 of 37 said so)");
+	assert_shows(screen(&f), "1 of 1 right");
 	release(&f);
 }
 
@@ -330,27 +368,25 @@ static void the_stage__says_of_how_many_shards(void **state)
 	struct fixture f = open_example();
 
 	press(&f, ":kill feed<Enter>P");
-	assert_shows(screen(&f), "\n 1 of 3\n");
-	assert_shows(screen(&f), " 1 of 3 shards: 2 of its 3 replicas depend on feed. It needs 2, and has\n");
-	assert_shows(row(&f, "solo"), "NONE UP");
-	ui_render(f.ui, 60, 12, &f.grid);
-	assert_shows(row(&f, "kv"), "STOPS");
-	assert_shows(row(&f, "solo"), "NONE UP");
+	assert_shows(screen(&f), "kv: 1 of 3 shards (");
+	assert_shows(screen(&f), "2 of its 3 replicas depended on feed.");
+	assert_shows(row(&f, "solo"), "OFFLINE");
 	release(&f);
 }
 
-/* The same rule applies in all lessons: data that is only at risk doesn't count as lost. */
-static void loss__is_the_answer_only_where_it_is_certain(void **state)
+/* No true answer is marked wrong: a loss that is only possible counts neither way. */
+static void possible_loss__is_not_scored(void **state)
 {
 	(void)state;
 	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: [n1, n2, n3]\n"
-	                             "services: {three: {replicas: [n1, n2, n3]}, one: {replicas: [n1]}}\n"
+	                             "services: {three: {replicas: [n1, n2, n3]}, one: {replicas: [n3]}}\n"
 	                             "lesson: [{ask: kill n1 n2}]\n", 80, 24, true);
 
-	assert_shows(press(&f, "t<Left>"), "loses data: it lacks confirmed writes, stopped or not");
-	assert_shows(press(&f, "<Left>"), "stops: it stops writes or reads; recent writes may be lost");
-	assert_shows(press(&f, "<Right><Down><Left><Space>"), "you said: loses data   wrong: stops, a loss isn't certain");
-	assert_shows(screen(&f), "you said: loses data   right");
+	assert_shows(press(&f, "t<Left>"), "no: neither writes nor reads work");
+	assert_shows(press(&f, "<Space><Left>"), "yes: confirmed writes are gone for good");
+	assert_shows(press(&f, "<Down><Left><Space>"), "no (right)  maybe (you said yes: possible)");
+	assert_shows(screen(&f), "no (you said yes)");
+	assert_shows(screen(&f), "1 of 2 right");
 	release(&f);
 }
 
@@ -389,9 +425,9 @@ static void a_question__is_given_up_by_quit_too(void **state)
 	struct fixture f = open_example();
 
 	(void)state;
-	assert_shows(press(&f, "pwK"), "What happens to each service?");
+	assert_shows(press(&f, "pwK"), "Does it run?");
 	assert_shows(press(&f, "q"), "Nothing changed");
-	assert_hides(screen(&f), "What happens to each service?");
+	assert_hides(screen(&f), "Does it run?");
 	release(&f);
 }
 
@@ -406,8 +442,7 @@ static void the_foot__offers_answers_where_something_is_asked(void **state)
 	assert_hides(screen(&f), "votes");
 	assert_hides(screen(&f), "i hint");
 	assert_shows(press(&f, "<Space>"), "arrows choose an answer");
-	assert_shows(press(&f, "<Space>"), "No answer was chosen");
-	assert_hides(screen(&f), "choose an answer");
+	assert_hides(press(&f, "<Space><Space>"), "choose an answer");
 	release(&f);
 }
 
@@ -425,14 +460,14 @@ static void a_lesson__shows_replicas_and_outcomes(void **state)
 	struct fixture f = open_text(text, 80, 24, true);
 
 	(void)state;
-	assert_hides(press(&f, "t"), "feed-7 failed"); /* hidden until the question is answered */
-	assert_shows(row(&f, "a1"), "a1 b1 c1");
-	assert_shows(row(&f, "mail"), "mail UP UP UP");
-	assert_shows(press(&f, "<Space>"), "feed-7 failed");
-	assert_shows(row(&f, "mail"), "mail DEAD DEAD UP STOPS");
-	assert_shows(row(&f, "chat"), "chat DEAD UP UP RUNS");
-	assert_shows(screen(&f), "mail  2 of its 3 replicas depend on feed-7. It needs 2, and has 1.");
-	assert_shows(screen(&f), "chat  1 of its 3 replicas depends on feed-7. 2 are up, no spare is left.");
+	assert_hides(press(&f, "t"), "Shared:"); /* hidden until the question is answered */
+	assert_hides(screen(&f), "If it fails");
+	assert_shows(row(&f, "mail"), "mail L a1 R b1 R c1 3 up, needs 2 running safe");
+	assert_shows(press(&f, "<Space><Space>"), "feed-7 (power)");
+	assert_shows(row(&f, "mail"), "mail X a1 X b1 R c1 1 up, needs 2 DOWN");
+	assert_shows(row(&f, "chat"), "chat X a1 L b2 R c1 2 up, needs 2 running safe");
+	assert_shows(screen(&f), "mail: 2 of its 3 replicas depended on feed-7.");
+	assert_shows(screen(&f), "chat: it runs with 2 of 3 replicas, and has no spare.");
 	assert_shows(screen(&f), "End of the lesson");
 	release(&f);
 }
@@ -478,13 +513,13 @@ static void clicks__choose_answers(void **state)
 	struct fixture f = open_text(two_services, 80, 24, true);
 
 	press(&f, "t");
-	assert_shows(row(&f, NULL), "> three ( ) ( ) ( ) ( )");
-	click_in(&f, "one ", "( )", false);
-	assert_shows(row(&f, NULL), "> one (*) ( ) ( ) ( )");
-	press(&f, "<Left>");
-	assert_shows(row(&f, NULL), "> one ( ) ( ) ( ) (*)");
-	click_in(&f, "( )", "three", false); /* a click on the name only selects it */
-	assert_shows(row(&f, NULL), "> three ( ) ( ) ( ) ( )");
+	assert_shows(row(&f, "> "), "> three ( ) yes ( ) partly ( ) no");
+	click_in(&f, "one    ( )", "( ) partly", false);
+	assert_shows(row(&f, "> "), "> one ( ) yes (*) partly ( ) no");
+	press(&f, "<Right>");
+	assert_shows(row(&f, "> "), "> one ( ) yes ( ) partly (*) no");
+	click_in(&f, "three  ( )", "three", false); /* a click on the name only selects it */
+	assert_shows(row(&f, "> "), "> three ( ) yes ( ) partly ( ) no");
 	release(&f);
 }
 
@@ -493,21 +528,34 @@ static void narrow_questions__come_one_after_the_other(void **state)
 	(void)state;
 	struct fixture f = open_text(two_services, 44, 40, true);
 
-	assert_shows(press(&f, "t"), "What happens to three?       arrows answer\n\n ( ) keeps running, spare left\n"
-	                             "     any one more replica may fail\n");
-	assert_hides(screen(&f), "What happens to one?");
-	click(&f, "one more failure can stop it");
-	assert_shows(screen(&f), "What happens to three?\n (*) keeps running, no spare         Change\n");
-	assert_shows(screen(&f), "What happens to one?");
+	assert_shows(press(&f, "t"), " three\n\n ( ) yes\n     writes and reads work, maybe after");
+	click(&f, "some requests work");
+	assert_shows(row(&f, "Change"), "three partly Change");
+	assert_shows(screen(&f), " one\n\n ( ) yes\n");
 	click(&f, "Change");
-	assert_shows(screen(&f), " (*) keeps running, no spare\n     one more failure can stop it\n");
+	assert_shows(screen(&f), " (*) partly\n");
 	press(&f, "<Down><Right>"); /* keys work, too */
-	assert_shows(screen(&f), " (*) keeps running, spare left\n");
+	assert_shows(screen(&f), " (*) yes\n");
 	ui_render(f.ui, 80, 24, &f.grid); /* a phone is turned */
-	assert_shows(row(&f, NULL), "> one (*) ( ) ( ) ( )");
+	assert_shows(row(&f, "> "), "> one (*) yes");
 	ui_render(f.ui, 44, 40, &f.grid);
-	assert_shows(press(&f, "<Space>"), " three  keeps running, no spare\n Right\n 1 of its 3 replicas is down.");
-	assert_shows(screen(&f), " one  loses data\n Wrong, you said: keeps running, spare left\n");
+	assert_shows(press(&f, "<Space><Space>"), "yes (you: partly)");
+	release(&f);
+}
+
+/* A projector must not change the columns of the explorer. */
+static void the_projector__has_a_grid_of_its_own(void **state)
+{
+	struct fixture f = open_example();
+	char *before = xstrdup(press(&f, "e<Right>"));
+	struct grid g;
+
+	(void)state;
+	grid_init(&g, true);
+	ui_draw_presentation(f.ui, 50, 14, &g);
+	assert_string_equal(screen(&f), before);
+	grid_release(&g);
+	free(before);
 	release(&f);
 }
 
@@ -519,9 +567,11 @@ static void small_screens__show_all_answers(void **state)
 		struct fixture f = open_lesson(e, 40, 12);
 
 		for (uint32_t turns = 0; !lesson_is_at_end(f.ui) && turns < 50; turns++) {
-			for (size_t i = 0; i < lesson_count_asked(f.ui) && lesson_is_asking(f.ui); i++) {
-				assert_shows(press(&f, "<Right>"), "\n (*) keeps running, spare left\n");
-				assert_shows(screen(&f), "\n ( ) loses data\n");
+			for (size_t i = 0; i < LESSON(f.ui)->rows.len && lesson_is_asking(f.ui); i++) {
+				enum question_topic topic = lesson_question(f.ui).topic;
+
+				assert_shows(press(&f, "<Right>"), "\n (*) ");
+				assert_shows(screen(&f), words_of_choice(topic, count_choices(topic) - 1)->word);
 				press(&f, "<Down>");
 			}
 			press(&f, "<Space>");
@@ -550,17 +600,17 @@ static void lessons__work_on_a_phone(void **state)
 		open_on_phone(&f, e, 44, 40);
 		l = LESSON(f.ui);
 		for (uint32_t turns = 0; !lesson_is_at_end(f.ui) && turns < 50; turns++) {
-			for (size_t i = 0; i < lesson_count_asked(f.ui) && lesson_is_asking(f.ui); i++) {
+			for (size_t i = 0; i < l->rows.len && lesson_is_asking(f.ui); i++) {
 				if (l->list.n > l->list.rows)
 					fail_msg("%s: slide %u needs %zu rows:\n%s", e->name, l->slide + 1, l->list.n, screen(&f));
-				click(&f, "( ) stops");
+				click(&f, "( ) ");
 			}
 			for (size_t k = 0; k < COUNT_OF(keys); k++)
 				assert_hides(screen(&f), keys[k]);
 			click_in(&f, " Back ", "Next", false);
 		}
 		assert_true(lesson_is_at_end(f.ui));
-		assert_true(lesson_score(l).answered >= lesson_count_asked(f.ui));
+		assert_true(lesson_score(l).answered >= l->rows.len);
 		click_in(&f, " Back ", "Back", false);
 		assert_false(lesson_is_at_end(f.ui));
 		click_in(&f, " Back ", "Next", false);
@@ -581,6 +631,8 @@ int main(void)
 		cmocka_unit_test(expectations__are_what_one_more_death_shows),
 		cmocka_unit_test(lessons__ask_what_is_worth_asking),
 		cmocka_unit_test(lessons__fit_the_screen),
+		cmocka_unit_test(questions__fit_a_projector),
+		cmocka_unit_test(the_projector__has_a_grid_of_its_own),
 		cmocka_unit_test(a_lesson__goes_back_as_it_came),
 		cmocka_unit_test(predict__covers_and_asks_first),
 		cmocka_unit_test(hands__are_counted_and_most_of_them_answer),
@@ -589,7 +641,7 @@ int main(void)
 		cmocka_unit_test(a_question__is_given_up_by_quit_too),
 		cmocka_unit_test(the_foot__offers_answers_where_something_is_asked),
 		cmocka_unit_test(without_a_lesson__it_is_said),
-		cmocka_unit_test(loss__is_the_answer_only_where_it_is_certain),
+		cmocka_unit_test(possible_loss__is_not_scored),
 		cmocka_unit_test(the_stage__says_of_how_many_shards),
 		cmocka_unit_test(the_stage__walks_the_timeline_and_goes_black),
 		cmocka_unit_test(a_lesson__shows_replicas_and_outcomes),

@@ -1,33 +1,39 @@
 /*
  * lesson - the state of lessons, of quiz questions and of presentation mode. slides.c has the
- * logic, lesson_view.c the view, and presentation.c the view for an audience.
+ * logic, lesson_view.c the view, and presentation.c the view for an audience. Both views show a
+ * slide_sheet, whose lower part comes from quiz_lines.c or answer_lines.c.
  */
 #ifndef UI_LESSON_P_H
 #define UI_LESSON_P_H
 
-#include "analysis/expect.h"
 #include "ui/view/view_p.h"
+#include "words/question_words.h"
 
-/* ---- scene: a picture of services with their replicas as tiles (scene.c) ---- */
+/* ---- slide_sheet.c: the text, the grid, and the questions or answers, below each other ---- */
 
-#define MAX_ROOMS 6
-struct scene {
-	struct rect r;                  /* h 0: it doesn't fit */
-	unsigned level;                 /* level of the rooms: domains that group the tiles */
-	int columns;                    /* total number of tiles side by side; 0: no tiles */
-	int tiles[MAX_ROOMS];           /* number of tiles side by side in each room */
-	int names_w, tile_w, outcome_w; /* columns of the service names, of a tile and of an outcome */
-	int tile_h, gap;                /* rows of a tile, and between services */
-	int letters;                    /* size of the outcome's letters; 0: plain text */
-	bool narrow;                    /* tiles of two or more rows have the outcome below the name */
+struct slide_sheet {
+	struct lines speech, lines;
+	struct replicas *picture;
+	struct grid cells;       /* of the picture */
+	bool scrolls;            /* so the picture may be taller than the screen */
+	int speech_y, picture_y, lines_y;
 };
-/* Computes the layout. It takes at most the given room. */
-struct scene scene_lay_out(const struct ui *ui, struct rect room);
+void slide_sheet_init(struct slide_sheet *sheet);
+void slide_sheet_release(struct slide_sheet *sheet);
 /*
- * `now`: outcome of each service, or NULL to hide outcomes. `lit`: place to highlight, or NO_PLACE.
+ * Draws the picture below the speech, and finds the positions. It leaves `kept_rows` of the screen
+ * for the lines if it can.
  */
-void scene_draw(const struct ui *ui, struct grid *g, const struct scene *sc,
-                const struct expected *now, place_id lit);
+void slide_sheet_lay_out(struct ui *ui, struct slide_sheet *sheet, struct rect r, int kept_rows,
+                         place_id lit);
+static inline int slide_sheet_rows(const struct slide_sheet *sheet)
+{
+	return sheet->lines_y + (int)sheet->lines.all.len;
+}
+/* Draws the rows from `top` on. A click on a line follows the link in its `section`. */
+void slide_sheet_draw(const struct slide_sheet *sheet, int top, struct grid *g, struct rect r);
+
+/* ---- state ---- */
 
 struct presentation {
 	struct list list;
@@ -35,58 +41,59 @@ struct presentation {
 	enum view_id return_to;
 	bool has_audience_screen;  /* the audience has a screen of its own */
 	bool black, notes;
-	uint64_t version;
-	struct expected *outcomes; /* [nservices] outcomes at that version */
-	struct lines speech;       /* the slide, or the current step without a lesson */
-	struct lines lines;        /* reasons and notes */
-	struct rect speech_rect, text_rect;
-	struct scene scene;
+	struct slide_sheet sheet;
 };
 #define PRESENTATION(of) VIEW_STATE(of, struct presentation, VIEW_STAGE)
 
-#define NO_CHOICE EXPECTATIONS
 struct quiz_answer {
-	uint8_t choice;                /* enum expectation, or NO_CHOICE */
+	uint8_t choice;                /* or NO_CHOICE */
 	bool typing;                   /* the next digit continues the number */
-	uint16_t votes[EXPECTATIONS];  /* votes of the audience */
+	uint16_t votes[MAX_CHOICES];   /* votes of the audience */
 };
+
+/* A service that has shards, with the guesses about it and what has happened to it. */
+struct quiz_row {
+	uint32_t service;
+	struct quiz_answer guesses[MAX_QUESTIONS];
+	struct expected answers[MAX_QUESTIONS]; /* see lesson_update_answers */
+	struct worst_shards worst;
+};
+
 struct score { uint32_t right, answered; };
 struct lesson {
-	/* rows: services during a question, else `lines`; on a narrow screen everything that scrolls */
-	struct list list;
-	size_t asked;              /* the question's row whose answer the keys change */
-	bool narrow;               /* `list` is for a narrow screen */
-	bool asked_moved;          /* a narrow screen has to scroll to the answers of `asked` */
-	struct lines speech;       /* text and question of the slide */
-	struct lines lines;        /* answers and reasons */
-	struct scene scene;
-	/* h 0: not shown */
-	struct rect speech_rect, text_rect, quiz_rect;
+	struct list list;          /* the rows of the sheet */
+	struct slide_sheet sheet;
+	VEC(struct quiz_row) rows;
+	size_t asked;              /* the row whose answer the keys change */
+	bool asked_moved;          /* the sheet has to scroll to that row */
+	bool is_stacked;           /* the choices are below each other, for one row at a time */
+	int asked_y, asked_h;      /* the lines of that row */
 	uint32_t slide;            /* index of the slide in the file's lesson */
-	bool revealed;             /* the answer to the slide's question is shown */
-	bool has_outcomes;         /* `outcomes` is valid and shown */
+	uint32_t question;         /* index of the open question of that slide */
+	bool revealed;             /* the answers to the slide's questions are shown */
+	/* what the answers in `rows` are for: questions, and the version of the state plus 1 */
+	struct questions answered;
+	uint64_t version;
 	/* A quiz question about a step of the user takes precedence over the slide. */
 	struct lesson_step quiz;   /* nsteps 0: there is none */
 	struct arena arena;        /* memory of `quiz` */
 	enum view_id return_to;
 	bool quiz_mode;            /* ask before every step */
 	bool is_start;             /* the ui was opened with the lesson */
-	struct quiz_answer *guesses; /* [nservices] */
-	struct expected *outcomes; /* [nservices] once revealed */
 	VEC(struct score) scores;  /* one for each slide, then one for each quiz question */
 };
 #define LESSON(of) VIEW_STATE(of, struct lesson, VIEW_LESSON)
 
-/* ---- narrow screens ---- */
+/* ---- slides.c ---- */
 
 /* Returns the current slide or quiz question, or NULL if there is neither. */
 const struct lesson_step *lesson_slide(const struct ui *ui);
-
-/* ---- answers (slides.c) ---- */
-
-/* Questions are about services that have shards. Return their number, and the service of a row. */
-size_t lesson_count_asked(const struct ui *ui);
-uint32_t lesson_service_of_row(const struct ui *ui, size_t row);
+/* Returns the questions of the slide. A slide with only text keeps those of the one before it. */
+struct questions lesson_questions(const struct ui *ui);
+/* Returns the open question. Only valid while lesson_is_asking(). */
+struct slide_question lesson_question(const struct ui *ui);
+/* Sets the answers of all rows for the current state. */
+void lesson_update_answers(struct ui *ui, const struct questions *questions);
 /* Selects the row whose answer the keys change. */
 void lesson_ask_about(struct ui *ui, size_t row);
 /*
@@ -97,14 +104,12 @@ uint16_t lesson_link_to_answer(size_t row, unsigned choice);
 /* Returns the answer that keys change, or NULL if nothing is asked. */
 struct quiz_answer *lesson_current_guess(const struct ui *ui);
 unsigned lesson_count_votes(const struct quiz_answer *g);
-/* Returns an expectation or NO_CHOICE. With votes, it is the one with the most votes. */
+/* Returns a choice or NO_CHOICE. With votes, it is the one with the most votes. */
 unsigned chosen_answer(const struct quiz_answer *g);
 /* Returns whether this is the last slide and nothing is left to reveal. */
 bool lesson_is_at_end(const struct ui *ui);
 struct score lesson_score(const struct lesson *l);
 void lesson_forget_guesses(struct ui *ui);
-
-/* ---- functions of lesson_view (struct view) ---- */
 
 bool lesson_open(struct ui *ui);
 /*
@@ -115,20 +120,24 @@ void lesson_close(struct ui *ui);
 void lesson_change_answer(struct ui *ui, int by);
 void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n);
 
-/* ---- lesson_view.c ---- */
+/* ---- quiz_lines.c ---- */
 
-/* Adds the reasons for an outcome: "1 of 3 shards: 2 of its 3 replicas depend on feed. ..." */
-void sb_add_outcome_reasons(struct strbuf *sb, const struct ui *ui, uint32_t service,
-                            const struct expected *is);
-/* Writes the text of the slide. `asks`: with its question. */
-void lesson_write_speech(const struct ui *ui, struct lines *ls, int width, bool asks);
-/*
- * Cuts the first `rows` off a rectangle and returns them. Also removes a gap below them if there
- * are any.
- */
-struct rect cut_from_top(struct rect *room, int rows, int gap);
-/* Writes the possible answers with their meaning, and the votes, for the audience. */
-void lesson_write_choices(const struct ui *ui, struct lines *ls, int width);
+/* Writes the open question with the choices of each row, in the largest form for `room` lines. */
+void write_quiz(struct ui *ui, struct lines *ls, int width, int room);
+/* Writes the open question for the audience: the meaning of each choice, and the votes. */
+void write_quiz_for_audience(const struct ui *ui, struct lines *ls, int width);
+
+/* ---- answer_lines.c: these need lesson_update_answers ---- */
+
+/* Writes the answers of each row, and whether the guesses were right. */
+void write_answer_table(const struct ui *ui, struct lines *ls, int width);
+/* Writes what has happened to each service and why. Adds at most about `most` lines. */
+void write_service_reasons(const struct ui *ui, struct lines *ls, int width, int most);
+
+/* ---- slide_text.c ---- */
+
+/* Writes the text of the slide, and what comes after the last one. */
+void lesson_write_speech(const struct ui *ui, struct lines *ls, int width);
 void lesson_put_title(const struct ui *ui, struct pen *p);
 
 #endif

@@ -1,12 +1,11 @@
 /*
- * presentation - presentation mode: outcomes in letters that can be read from the last row of a
- * room. Shows the slides of a lesson, or else the steps of the timeline.
+ * presentation - presentation mode: the slides of a lesson without the answers to choose from, or
+ * else the steps of the timeline.
  */
 #include "ui/view/lesson/lesson_p.h"
 
 #include <string.h>
 
-#include "report/lesson.h"
 #include "ui/core/ui_actions_p.h"
 
 static const struct lesson_step *shown_slide(const struct ui *ui)
@@ -14,89 +13,66 @@ static const struct lesson_step *shown_slide(const struct ui *ui)
 	return PRESENTATION(ui)->shows_lesson ? lesson_slide(ui) : NULL;
 }
 
-/* Returns the outcomes of services, or NULL while the audience is to predict them. */
-static const struct expected *shown_outcomes(const struct ui *ui)
+static void write_last_step(const struct ui *ui, struct lines *ls, int width)
 {
-	if (!shown_slide(ui))
-		return PRESENTATION(ui)->outcomes;
-	return LESSON(ui)->has_outcomes ? LESSON(ui)->outcomes : NULL;
+	size_t at = state_position(ui->state);
+	CLEANUP(sb_release) struct strbuf step = {0}, missed = {0};
+
+	lines_clear(ls);
+	if (at)
+		sb_add_step(&step, ui->m, state_step_at(ui->state, at - 1));
+	lines_wrap(ls, NO_PLACE, INK_STRONG, 0, width, at ? sb_text(&step) : "start");
+	if (ui->requirements.progress == CHECK_DONE)
+		sb_add_missed(&missed, ui, false);
+	if (missed.len)
+		lines_wrap(ls, NO_PLACE, INK_AT_RISK, 0, width, sb_text(&missed));
 }
 
-static void write_reasons(struct ui *ui, const struct expected *now, int width)
+/* Writes the description of the lesson, or the comment on the scenario's step. */
+static void write_notes(const struct ui *ui, struct lines *ls, int width)
 {
-	struct lines *ls = &PRESENTATION(ui)->lines;
-	int names = 0;
+	const char *notes =
+		shown_slide(ui) ? ui->m->about : step_history_text(ui, step_history_here(ui));
 
-	for (uint32_t s = 0; s < ui->m->nservices; s++)
-		if (now[s].shards)
-			names = larger(names, text_cells(service_name(ui, s)));
-	names = least(names, width / 3) + 2;
-	for (uint32_t s = 0; s < ui->m->nservices; s++) {
-		CLEANUP(sb_release) struct strbuf text = {0};
-
-		if (!now[s].shards)
-			continue;
-		sb_add_outcome_reasons(&text, ui, s, &now[s]);
-		const struct quiz_answer *g =
-			shown_slide(ui) && LESSON(ui)->has_outcomes ? &LESSON(ui)->guesses[s] : NULL;
-		if (g && lesson_count_votes(g))
-			sb_addf(&text, " %u of %u were right.", g->votes[LESSON(ui)->outcomes[s].what],
-			        lesson_count_votes(g));
-		lines_start(ls, INK_STRONG, service_name(ui, s));
-		lines_wrap_on(ls, INK_PLAIN, names, names, width, sb_text(&text));
-	}
+	lines_wrap(ls, NO_PLACE, INK_FAINT, 0, width,
+	           notes && *notes ? notes : "The file has no notes here.");
 }
 
-/*
- * Leaves out reasons that need more than a third of the screen. Notes always have room because they
- * were requested.
- */
+/* The audience can't scroll, so it gets the reasons only if all of them fit. */
+static void write_results(struct ui *ui, struct lines *ls, int width, int room)
+{
+	struct questions questions = shown_slide(ui) ? lesson_questions(ui) : (struct questions){0};
+
+	lesson_update_answers(ui, &questions);
+	write_answer_table(ui, ls, width);
+	size_t table_end = ls->all.len;
+
+	if (table_end && room >= SHORT_H / 2)
+		lines_begin(ls, NO_PLACE);
+	write_service_reasons(ui, ls, width, room);
+	if ((int)ls->all.len > room)
+		ls->all.len = table_end;
+}
+
 static void update_presentation(struct ui *ui, struct rect r)
 {
 	struct presentation *st = PRESENTATION(ui);
-	int gap = r.h >= 18;
+	struct slide_sheet *sheet = &st->sheet;
+	const struct lesson_step *slide = shown_slide(ui);
+	int kept_rows = least(2 * (int)LESSON(ui)->rows.len + 2, r.h / 2);
 
-	if (st->version != state_version(ui->state)) {
-		st->version = state_version(ui->state);
-		memset(st->outcomes, 0, (ui->m->nservices + 1) * sizeof(*st->outcomes));
-		expect_after_step(ui->state, st->outcomes);
-	}
-	lines_clear(&st->speech);
-	lines_clear(&st->lines);
-	if (shown_slide(ui))
-		lesson_write_speech(ui, &st->speech, r.w - 1, !LESSON(ui)->revealed);
-	else {
-		size_t at = state_position(ui->state);
-		CLEANUP(sb_release) struct strbuf step = {0}, missed = {0};
-
-		if (at)
-			sb_add_step(&step, ui->m, state_step_at(ui->state, at - 1));
-		lines_wrap(&st->speech, NO_PLACE, INK_STRONG, 0, r.w - 1, at ? sb_text(&step) : "start");
-		if (ui->requirements.progress == CHECK_DONE)
-			sb_add_missed(&missed, ui, false);
-		if (missed.len)
-			lines_wrap(&st->speech, NO_PLACE, INK_AT_RISK, 0, r.w - 1, sb_text(&missed));
-	}
-	if (shown_outcomes(ui))
-		write_reasons(ui, shown_outcomes(ui), r.w - 1);
-	else if (lesson_is_asking(ui))
-		lesson_write_choices(ui, &st->lines, r.w - 1);
-	if ((int)st->lines.all.len > r.h / 3)
-		lines_clear(&st->lines);
-	if (st->notes) {
-		/* the description of the lesson, or the comment on the scenario's step */
-		const char *notes =
-			shown_slide(ui) ? ui->m->about : step_history_text(ui, step_history_here(ui));
-
-		lines_wrap(&st->lines, NO_PLACE, INK_FAINT, 0, r.w - 1,
-		           notes && *notes ? notes : "The file has no notes here.");
-	}
-	cut_from_top(&r, gap, 0);
-	st->speech_rect = cut_from_top(&r, (int)st->speech.all.len, gap);
-	int below = least((int)st->lines.all.len, r.h / 2);
-	st->scene = scene_lay_out(ui, (struct rect){r.x, r.y, r.w, r.h - below - (below ? gap : 0)});
-	cut_from_top(&r, st->scene.r.h, gap);
-	st->text_rect = cut_from_top(&r, below, 0);
+	if (slide)
+		lesson_write_speech(ui, &sheet->speech, r.w);
+	else
+		write_last_step(ui, &sheet->speech, r.w);
+	slide_sheet_lay_out(ui, sheet, r, kept_rows, slide ? slide->show : NO_PLACE);
+	lines_clear(&sheet->lines);
+	if (st->notes)
+		write_notes(ui, &sheet->lines, r.w);
+	else if (slide && lesson_is_asking(ui))
+		write_quiz_for_audience(ui, &sheet->lines, r.w);
+	else
+		write_results(ui, &sheet->lines, r.w, r.h - sheet->lines_y);
 	list_resize(&st->list, 0, 0);
 }
 
@@ -110,13 +86,8 @@ static void draw_presentation_title(const struct ui *ui, struct pen *p)
 
 static void draw_presentation(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
-	const struct presentation *st = PRESENTATION(ui);
-	const struct lesson_step *slide = shown_slide(ui);
-
-	(void)r, (void)focused;
-	lines_put(&st->speech, 0, g, st->speech_rect);
-	scene_draw(ui, g, &st->scene, shown_outcomes(ui), slide ? slide->show : NO_PLACE);
-	lines_put(&st->lines, 0, g, st->text_rect);
+	(void)focused;
+	slide_sheet_draw(&PRESENTATION(ui)->sheet, 0, g, r);
 }
 
 bool presentation_is_black(const struct ui *ui)
@@ -185,17 +156,19 @@ static void add_label(const struct ui *ui, const char *command, struct strbuf *s
 
 static void init_presentation(struct ui *ui)
 {
-	PRESENTATION(ui)->outcomes =
-		xcalloc(ui->m->nservices + 1ul, sizeof(*PRESENTATION(ui)->outcomes));
-	PRESENTATION(ui)->version = state_version(ui->state) - 1;
+	slide_sheet_init(&PRESENTATION(ui)->sheet);
 	PRESENTATION(ui)->return_to = VIEW_NONE;
+}
+
+static void release_presentation(struct ui *ui)
+{
+	slide_sheet_release(&PRESENTATION(ui)->sheet);
 }
 
 const struct view stage_view = {
 	.size = sizeof(struct presentation),
 	.start = init_presentation,
-	.owns = {offsetof(struct presentation, outcomes), OFFSETS_OF_LINES(struct presentation, speech),
-	         OFFSETS_OF_LINES(struct presentation, lines)},
+	.release = release_presentation,
 	.prepare = update_presentation,
 	.title = draw_presentation_title,
 	.draw = draw_presentation,

@@ -2,7 +2,7 @@
  * slides - the logic of lessons and quiz questions: the current slide, the state that it needs, and
  * the score.
  *
- * While a question is open, forecasts are hidden in all views (ui->covered). The engine determines
+ * While a question is open, forecasts are hidden in all views. The engine determines
  * the right answers. With votes of an audience, the answer with the most votes counts.
  */
 #include <stdlib.h>
@@ -25,6 +25,25 @@ bool lesson_is_asking(const struct ui *ui)
 	const struct lesson_step *slide = lesson_slide(ui);
 
 	return slide && slide->act == LESSON_ASK && !LESSON(ui)->revealed;
+}
+
+static bool has_only_text(const struct lesson_step *slide)
+{
+	return !slide->nsteps && !slide->nquestions;
+}
+
+struct questions lesson_questions(const struct ui *ui)
+{
+	const struct lesson_step *slide = lesson_slide(ui);
+
+	while (has_only_text(slide) && slide > ui->m->lesson)
+		slide--;
+	return questions_of_slide(slide);
+}
+
+struct slide_question lesson_question(const struct ui *ui)
+{
+	return lesson_questions(ui).at[LESSON(ui)->question];
 }
 
 static void update_covered(struct ui *ui)
@@ -59,19 +78,50 @@ static void prepare_state(struct ui *ui, uint32_t slide)
 
 /* ---- answers ---- */
 
+static void begin_question(struct lesson *l, uint32_t question)
+{
+	l->question = question;
+	l->list = (struct list){0};
+	l->asked = 0;
+	l->asked_moved = question > 0; /* the text of the slide has been read by then */
+}
+
 void lesson_forget_guesses(struct ui *ui)
 {
-	for (uint32_t i = 0; i < ui->m->nservices; i++)
-		LESSON(ui)->guesses[i] = (struct quiz_answer){.choice = NO_CHOICE};
-	LESSON(ui)->list = (struct list){0};
-	LESSON(ui)->asked = 0;
+	VEC_EACH(row, &LESSON(ui)->rows)
+		ARRAY_EACH(guess, row->guesses, MAX_QUESTIONS)
+			*guess = (struct quiz_answer){.choice = NO_CHOICE};
+	begin_question(LESSON(ui), 0);
+}
+
+static bool are_same_questions(const struct questions *a, const struct questions *b)
+{
+	for (uint32_t i = 0; i < a->n; i++)
+		if (a->at[i].topic != b->at[i].topic || a->at[i].clients != b->at[i].clients)
+			return false;
+	return a->n == b->n;
+}
+
+void lesson_update_answers(struct ui *ui, const struct questions *questions)
+{
+	struct lesson *l = LESSON(ui);
+
+	if (l->version == state_version(ui->state) + 1 && are_same_questions(questions, &l->answered))
+		return;
+	l->version = state_version(ui->state) + 1;
+	l->answered = *questions;
+	VEC_EACH(row, &l->rows) {
+		row->worst = worst_shards_of(ui->state, row->service);
+		for (uint32_t i = 0; i < questions->n; i++)
+			row->answers[i] = expect_answer(ui->state, row->service, questions->at[i]);
+	}
 }
 
 unsigned lesson_count_votes(const struct quiz_answer *g)
 {
 	unsigned n = 0;
 
-	for (int i = 0; i < EXPECTATIONS; i++)
+	for (unsigned i = 0; i < MAX_CHOICES; i++)
 		n += g->votes[i];
 	return n;
 }
@@ -82,7 +132,7 @@ unsigned chosen_answer(const struct quiz_answer *g)
 
 	if (!lesson_count_votes(g))
 		return g->choice;
-	for (unsigned i = 1; i < EXPECTATIONS; i++)
+	for (unsigned i = 1; i < MAX_CHOICES; i++)
 		most = g->votes[i] > g->votes[most] ? i : most;
 	return most;
 }
@@ -105,43 +155,21 @@ struct score lesson_score(const struct lesson *l)
 
 static void take_slide_steps(struct ui *ui, const struct lesson_step *slide)
 {
-	struct lesson *l = LESSON(ui);
-
-	memset(l->outcomes, 0, (ui->m->nservices + 1) * sizeof(*l->outcomes));
-	for (uint32_t i = 0; i < slide->nsteps; i++) {
-		actions_take(ui, &slide->steps[i]);
-		expect_after_step(ui->state, l->outcomes);
-	}
-	l->has_outcomes = true;
-	l->list = (struct list){0};
+	ARRAY_EACH(step, slide->steps, slide->nsteps)
+		actions_take(ui, step);
+	LESSON(ui)->list = (struct list){0};
 }
 
 /* ---- turning slides ---- */
 
-/*
- * Returns the question that a slide without steps refers to, because its answers stay visible.
- * Returns NULL if there is none.
- */
-static const struct lesson_step *question_before(const struct ui *ui, uint32_t at)
-{
-	const struct lesson_step *slide = &ui->m->lesson[at];
-
-	while (slide > ui->m->lesson && (slide->act == LESSON_SAY || slide->act == LESSON_SHOW))
-		slide--;
-	return slide->act == LESSON_ASK && slide < &ui->m->lesson[at] ? slide : NULL;
-}
-
 static void show_slide(struct ui *ui, uint32_t at, bool revealed)
 {
-	const struct lesson_step *slide = &ui->m->lesson[at], *question = question_before(ui, at);
+	const struct lesson_step *slide = &ui->m->lesson[at];
 	struct lesson *l = LESSON(ui);
 
 	l->slide = at;
-	l->revealed = l->has_outcomes = false;
 	lesson_forget_guesses(ui);
-	prepare_state(ui, question ? (uint32_t)(question - ui->m->lesson) : at);
-	if (question)
-		take_slide_steps(ui, question);
+	prepare_state(ui, at);
 	l->revealed = slide->act == LESSON_ASK && revealed;
 	if (slide->act == LESSON_DO || l->revealed)
 		take_slide_steps(ui, slide);
@@ -169,39 +197,49 @@ static void end_quiz(struct ui *ui)
 		ui_say(ui, "Nothing changed");
 }
 
-/* Shows the answer. The score counts only services with an answer of the user. */
-static void answer_question(struct ui *ui)
+/* Counts only guesses that are right or wrong. */
+static struct score score_guesses(const struct lesson *l)
+{
+	struct score score = {0};
+
+	VEC_EACH(row, &l->rows)
+		for (uint32_t i = 0; i < l->answered.n; i++) {
+			enum judgment judgment = judge_guess(l->answered.at[i].topic, row->answers[i],
+			                                     chosen_answer(&row->guesses[i]));
+
+			score.answered += judgment == GUESS_RIGHT || judgment == GUESS_WRONG;
+			score.right += judgment == GUESS_RIGHT;
+		}
+	return score;
+}
+
+static void reveal_answers(struct ui *ui)
 {
 	size_t before = state_position(ui->state);
 	struct lesson *l = LESSON(ui);
-	struct score score = {0};
+	struct questions questions = lesson_questions(ui);
 
 	take_slide_steps(ui, lesson_slide(ui));
 	l->revealed = true;
-	for (uint32_t i = 0; i < ui->m->nservices; i++) {
-		unsigned answer = chosen_answer(&l->guesses[i]);
-
-		score.answered += answer != NO_CHOICE;
-		score.right += answer != NO_CHOICE && answer == l->outcomes[i].what;
-	}
-	*current_score(l) = score;
+	lesson_update_answers(ui, &questions);
+	*current_score(l) = score_guesses(l);
 	update_covered(ui);
 	/* keep the message that says why nothing happened */
 	if (state_position(ui->state) != before)
 		sb_clear(&ui->message);
-	if (!score.answered && !l->quiz.nsteps && ui->open == VIEW_LESSON)
-		ui_say(ui,
-		       ui->touch ? "No answer was chosen. Back returns to the question."
-		                 : "No answer was chosen. %s %s to go back and choose one.",
-		       ui_press_word(ui, "Press"), ui_key(ui, "slide-before"));
 }
 
 void lesson_turn(struct ui *ui, int by)
 {
 	struct lesson *l = LESSON(ui);
+	bool is_asking = lesson_is_asking(ui);
 
-	if (by > 0 && lesson_is_asking(ui)) {
-		answer_question(ui);
+	if (is_asking && by > 0 && l->question + 1 < lesson_questions(ui).n) {
+		begin_question(l, l->question + 1);
+	} else if (is_asking && by > 0) {
+		reveal_answers(ui);
+	} else if (is_asking && l->question) {
+		begin_question(l, l->question - 1);
 	} else if (l->quiz.nsteps) {
 		end_quiz(ui);
 	} else if (by < 0 && l->revealed) {
@@ -280,7 +318,7 @@ void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n)
 	}
 	l->quiz = (struct lesson_step){
 		.act = LESSON_ASK, .show = NO_PLACE, .steps = copy, .nsteps = (uint32_t)n};
-	l->revealed = l->has_outcomes = false;
+	l->revealed = false;
 	l->return_to = ui->open;
 	vec_push(&l->scores, (struct score){0});
 	lesson_forget_guesses(ui);
@@ -299,41 +337,17 @@ bool lesson_ask_next(struct ui *ui)
 
 /* ---- choosing answers ---- */
 
-uint32_t lesson_service_of_row(const struct ui *ui, size_t row)
-{
-	uint32_t s = 0;
-
-	for (; s < ui->m->nservices; s++)
-		if (ui->m->services[s].nshards && !row--)
-			break;
-	return s;
-}
-
-size_t lesson_count_asked(const struct ui *ui)
-{
-	size_t n = 0;
-
-	for (uint32_t s = 0; s < ui->m->nservices; s++)
-		n += ui->m->services[s].nshards > 0;
-	return n;
-}
-
 void lesson_ask_about(struct ui *ui, size_t row)
 {
-	struct lesson *l = LESSON(ui);
-
-	l->asked = row;
-	l->asked_moved = true;
-	if (!l->narrow)
-		list_go(&l->list, row);
+	LESSON(ui)->asked = row;
+	LESSON(ui)->asked_moved = true;
 }
 
 struct quiz_answer *lesson_current_guess(const struct ui *ui)
 {
-	uint32_t service = lesson_service_of_row(ui, LESSON(ui)->asked);
+	const struct lesson *l = LESSON(ui);
 
-	return lesson_is_asking(ui) && service < ui->m->nservices ? &LESSON(ui)->guesses[service]
-	                                                          : NULL;
+	return lesson_is_asking(ui) && l->rows.len ? &l->rows.at[l->asked].guesses[l->question] : NULL;
 }
 
 void lesson_change_answer(struct ui *ui, int by)
@@ -342,15 +356,17 @@ void lesson_change_answer(struct ui *ui, int by)
 
 	if (!g)
 		return;
+	int n = (int)count_choices(lesson_question(ui).topic);
+
 	if (g->choice == NO_CHOICE)
-		g->choice = by > 0 ? EXPECT_SPARE : EXPECT_LOSS;
+		g->choice = (uint8_t)(by > 0 ? 0 : n - 1);
 	else
-		g->choice = (uint8_t)((g->choice + EXPECTATIONS + by) % EXPECTATIONS);
+		g->choice = (uint8_t)((g->choice + n + by) % n);
 	g->typing = false;
 	LESSON(ui)->asked_moved = true;
 }
 
-#define LINKS_OF_ROW (EXPECTATIONS + 1)
+#define LINKS_OF_ROW (MAX_CHOICES + 1)
 
 uint16_t lesson_link_to_answer(size_t row, unsigned choice)
 {
@@ -362,17 +378,17 @@ uint16_t lesson_link_to_answer(size_t row, unsigned choice)
 void lesson_follow_link(struct ui *ui, unsigned link)
 {
 	unsigned choice = (link - LINK_ANSWER) % LINKS_OF_ROW;
-	size_t row = (link - LINK_ANSWER) / LINKS_OF_ROW, n = lesson_count_asked(ui), next = 0;
+	size_t row = (link - LINK_ANSWER) / LINKS_OF_ROW, next = 0;
+	const struct lesson *l = LESSON(ui);
 
 	lesson_ask_about(ui, row);
 	if (choice == NO_CHOICE)
 		return;
 	lesson_current_guess(ui)->choice = (uint8_t)choice;
 	lesson_current_guess(ui)->typing = false;
-	while (next < n &&
-	       chosen_answer(&LESSON(ui)->guesses[lesson_service_of_row(ui, next)]) != NO_CHOICE)
+	while (next < l->rows.len && chosen_answer(&l->rows.at[next].guesses[l->question]) != NO_CHOICE)
 		next++;
-	if (LESSON(ui)->narrow && next < n)
+	if (l->is_stacked && next < l->rows.len)
 		lesson_ask_about(ui, next);
 }
 
@@ -383,7 +399,7 @@ void lesson_type_votes(struct ui *ui, int digit)
 	if (!g)
 		return;
 	if (g->choice == NO_CHOICE)
-		g->choice = EXPECT_SPARE;
+		g->choice = 0;
 	unsigned hands = (g->typing ? g->votes[g->choice] * 10u : 0) + (unsigned)digit;
 	g->votes[g->choice] = (uint16_t)(hands < 1000 ? hands : 999);
 	g->typing = true;
@@ -398,7 +414,8 @@ bool lesson_is_on_first_slide(const struct ui *ui)
 {
 	const struct lesson *l = LESSON(ui);
 
-	return ui->open == VIEW_LESSON && !l->slide && !l->revealed && !l->quiz.nsteps;
+	return ui->open == VIEW_LESSON && !l->slide && !l->question && !l->revealed &&
+	       !l->quiz.nsteps;
 }
 
 void lesson_set_start(struct ui *ui)

@@ -73,7 +73,8 @@ static enum text_style ink_of_mark(const struct cell_writer *w, const struct rep
 	uint32_t row = v->line_rows.at[w->line->first];
 	place_id crowd = v->crowds[row].domain;
 
-	if (v->cursor.part == ON_SHARED && has_mark(w, v->cursor.place, mark))
+	if ((v->cursor.part == ON_SHARED || v->cursor.part == ON_MARKS) &&
+	    has_mark(w, v->cursor.place, mark))
 		return INK_CHOSEN;
 	if (is_weak_row(w->ui, row) && (crowd == NO_DOMAIN || has_mark(w, crowd, mark)))
 		return INK_AT_RISK;

@@ -128,7 +128,7 @@ void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 		grid_put(g, l->verdicts[c].x, l->lines_y - 1, l->verdicts[c].w, INK_FAINT,
 		         verdict_titles[c]);
 	put_lines(ui, g, end);
-	if (l->rule_y < end)
+	if (has_rule(v) && l->rule_y < end)
 		put_rule(ui, g);
 	if (l->rule_y + l->forecast_h < end)
 		put_forecast_row(ui, g);

@@ -371,15 +371,16 @@ static void place_rows(const struct ui *ui, struct grid_layout *l)
 {
 	const struct replicas *v = REPLICAS(ui);
 	int n = larger((int)(list_end(&v->list) - v->list.top), 1), end = l->r.y + l->r.h;
-	bool is_airy = l->r.h >= ROOMY_H && 3 * n <= (int)v->list.rows;
+	bool is_airy = v->is_picture ? 2 * n + 1 <= (int)v->list.rows
+	                             : l->r.h >= ROOMY_H && 3 * n <= (int)v->list.rows;
 
 	l->pitch = l->is_stacked || is_airy ? 2 : 1;
 	l->lines_y = l->r.y + v->nbands + (l->header_form == HEADER_TWO_LINES) + l->has_status_row;
 	l->first_line_y = l->lines_y + (is_airy && !l->is_stacked);
 	l->rule_y = l->first_line_y + n * l->pitch;
-	int y = l->rule_y + 1 + l->forecast_h;
+	int y = l->rule_y + has_rule(v) + l->forecast_h;
 
-	l->shared_y = ui->m->nshared && y < end ? y++ : -1;
+	l->shared_y = shows_shared_row(ui) && (y < end || v->is_picture) ? y++ : -1;
 	l->notes_y = y;
 	l->notes_h = larger(end - y, 0);
 }
@@ -402,6 +403,16 @@ static void place_legend(const struct ui *ui, struct grid_layout *l)
 	l->notes_h = larger(end - l->notes_y, 0);
 }
 
+/* A picture ends with its legend. */
+static void place_legend_of_picture(const struct ui *ui, struct grid_layout *l)
+{
+	l->legend = (struct rect){.x = l->r.x, .y = l->notes_y, .w = l->r.w, .h = 1};
+	if (!put_grid_legend(ui, NULL, l->legend))
+		l->legend.h = 2;
+	l->notes_y += l->legend.h;
+	l->notes_h = 0;
+}
+
 void lay_out_grid(struct ui *ui, struct rect r)
 {
 	struct replicas *v = REPLICAS(ui);
@@ -420,5 +431,8 @@ void lay_out_grid(struct ui *ui, struct rect r)
 	choose_forecast_form(ui, l);
 	place_verdicts(ui, l);
 	place_rows(ui, l);
-	place_legend(ui, l);
+	if (v->is_picture)
+		place_legend_of_picture(ui, l);
+	else
+		place_legend(ui, l);
 }

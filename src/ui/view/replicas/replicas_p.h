@@ -26,7 +26,10 @@ struct shown_line {
 	duration slower;       /* how much longer the writes of its first shard take */
 };
 
-enum cursor_part { ON_HEADER, ON_LINE, ON_SHARED };
+enum cursor_part {
+	ON_HEADER, ON_LINE, ON_SHARED,
+	ON_MARKS, ON_NOTHING, /* only in a picture: the replicas in a place without a header, or none */
+};
 struct grid_cursor {
 	enum cursor_part part;
 	place_id place;  /* target of actions; NO_PLACE in a line without replicas in any column */
@@ -66,6 +69,7 @@ struct zoom { domain_id within; uint8_t level; };
 
 struct replicas {
 	struct list list;                 /* of `lines` */
+	bool is_picture;                  /* see grid_picture.c */
 	struct replica_columns columns;
 	VEC(struct zoom) zooms;           /* those that Esc returns to */
 	bool level_chosen;                /* by the user, not by the width of the screen */
@@ -115,8 +119,15 @@ static inline const struct shown_column *shown_column(const struct grid_layout *
 	                                                 : NULL;
 }
 
+/* A picture has no forecasts, so it needs the rule below its lines only to say what is hidden. */
+static inline bool has_rule(const struct replicas *v)
+{
+	return !v->is_picture || v->list.n > v->list.rows || v->layout.columns.len < v->columns.all.len;
+}
+
 /* ---- table_source.c ---- */
 
+void release_grid_state(struct replicas *v);
 /* Sets the columns, which makes the table outdated. */
 void set_grid_columns(struct ui *ui, domain_id within, uint8_t level);
 /* Returns the next level below (1) or above (-1) that divides `within`, or 0 if there is none. */
@@ -194,6 +205,8 @@ void put_forecast_row(const struct ui *ui, struct grid *g);
 
 /* ---- shared_row.c ---- */
 
+/* A picture names shared domains only when one is selected or has failed, to give nothing away. */
+bool shows_shared_row(const struct ui *ui);
 void put_shared_row(const struct ui *ui, struct grid *g);
 /* Returns the shared domain at this column of the screen, or NO_PLACE. */
 place_id shared_domain_at(const struct ui *ui, int x);

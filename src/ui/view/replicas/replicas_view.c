@@ -49,7 +49,10 @@ static void fit_level(struct ui *ui)
 
 	if (v->columns.level != level)
 		show_level(ui, (struct zoom){ROOT, level}, selected);
-	if (higher && !do_headers_fit(ui, ui->w - 2))
+	/* a slide is about what fails together, so it names machines in the cells */
+	bool avoids_level = v->is_picture && level == lowest_level(ui->m);
+
+	if (higher && (avoids_level || !do_headers_fit(ui, ui->w - 2)))
 		show_level(ui, (struct zoom){ROOT, higher}, selected);
 }
 
@@ -329,13 +332,7 @@ static void init_replicas(struct ui *ui)
 
 static void release_replicas(struct ui *ui)
 {
-	struct replicas *v = REPLICAS(ui);
-
-	release_lines(v);
-	replica_table_release(&v->table);
-	replica_columns_release(&v->columns);
-	lines_release(&v->notes);
-	free_all(v->strains, v->sides, v->crowds, v->zooms.at, v->layout.columns.at);
+	release_grid_state(REPLICAS(ui));
 }
 
 const struct view replicas_view = {

@@ -33,6 +33,34 @@ static int width_of_entry(const struct ui *ui, place_id p)
 	       SHARED_GAP;
 }
 
+/* Returns the first shared domain that has failed or is shut down, or NO_PLACE. */
+static place_id find_marked_shared(const struct ui *ui)
+{
+	for (place_id p = ui->m->ndomains; p < ui->m->ndomains + ui->m->nshared; p++)
+		if (state_mark(ui->state, p) != MARK_NONE)
+			return p;
+	return NO_PLACE;
+}
+
+bool shows_shared_row(const struct ui *ui)
+{
+	const struct replicas *v = REPLICAS(ui);
+
+	if (!v->is_picture)
+		return ui->m->nshared > 0;
+	return v->cursor.part == ON_SHARED || find_marked_shared(ui) != NO_PLACE;
+}
+
+/* Returns the shared domain that must be on the screen. */
+static place_id find_wanted_shared(const struct ui *ui)
+{
+	const struct replicas *v = REPLICAS(ui);
+
+	if (v->cursor.part == ON_SHARED)
+		return v->cursor.place;
+	return v->is_picture ? find_marked_shared(ui) : ui->m->ndomains;
+}
+
 /* The shared domains on the screen. The row scrolls so that the selected one is among them. */
 struct shown_shared { place_id first, end; };
 
@@ -40,7 +68,7 @@ static struct shown_shared find_shown_shared(const struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
 	place_id first = ui->m->ndomains, all_end = first + ui->m->nshared;
-	place_id selected = v->cursor.part == ON_SHARED ? v->cursor.place : first;
+	place_id selected = find_wanted_shared(ui);
 	struct shown_shared shown = {selected, selected + 1};
 	int room = v->layout.r.w - v->layout.names_w - MORE_W - width_of_entry(ui, selected);
 

@@ -46,6 +46,14 @@ static void forget_table(struct replicas *v)
 	v->is_filled = false;
 }
 
+void release_grid_state(struct replicas *v)
+{
+	forget_table(v);
+	replica_columns_release(&v->columns);
+	lines_release(&v->notes);
+	free_all(v->zooms.at, v->layout.columns.at);
+}
+
 void set_grid_columns(struct ui *ui, domain_id within, uint8_t level)
 {
 	struct replicas *v = REPLICAS(ui);

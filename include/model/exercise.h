@@ -1,0 +1,36 @@
+/* exercise - the section `exercise` of a file: what a student may change, and the limits. */
+#ifndef MODEL_EXERCISE_H
+#define MODEL_EXERCISE_H
+
+#include "model/model.h"
+
+struct allowed_words { const char **all; uint32_t n; };
+
+/* A key of a service that the student may set, such as `system`. */
+struct allowed_setting {
+	const char *key;
+	struct allowed_words values;
+};
+
+/* A service whose replicas the student places. */
+struct exercise_service {
+	uint32_t service;
+	struct allowed_setting *settings;
+	uint32_t nsettings;
+	struct allowed_words roles;
+	struct time_goal write_latency; /* while everything is up */
+	/* after each of these, it must accept writes and reads without a split brain */
+	struct scenario *runs_after;
+	uint32_t nruns_after;
+	struct src_pos pos;
+};
+
+struct exercise {
+	const char *task;
+	const char *hint;      /* or NULL */
+	uint32_t max_machines; /* 0: any number */
+	struct exercise_service *services;
+	uint32_t nservices;
+};
+
+#endif

@@ -1,0 +1,31 @@
+/* question_words - the questions of a lesson, their choices, and the reasons for the answers. */
+#ifndef WORDS_QUESTION_WORDS_H
+#define WORDS_QUESTION_WORDS_H
+
+#include "analysis/expect.h"
+#include "base/strbuf.h"
+
+/* All text is sanitized. */
+
+struct questions { struct slide_question at[MAX_QUESTIONS]; uint32_t n; };
+/* Returns the questions of a slide. One that asks without naming any has the usual two. */
+struct questions questions_of_slide(const struct lesson_step *slide);
+
+/* Adds "Is data lost?". */
+void sb_add_slide_question(struct strbuf *sb, const struct model *m, struct slide_question q);
+/* Adds its short form, for the column of a table: "Data lost". */
+void sb_add_slide_question_heading(struct strbuf *sb, const struct model *m,
+                                   struct slide_question q);
+
+struct choice_words { const char *word, *meaning; };
+unsigned count_choices(enum question_topic topic);
+const struct choice_words *words_of_choice(enum question_topic topic, unsigned choice);
+
+/* Adds "maybe", "read-only", or a time such as "24 h". */
+void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
+                     enum question_topic topic, struct expected is);
+/* Adds what has happened to a service and why, to follow its name and a colon. */
+void sb_add_service_reason(struct strbuf *sb, const struct state *s, uint32_t service,
+                           const struct worst_shards *worst);
+
+#endif

@@ -1,0 +1,43 @@
+/* answer - puts a student's choices from an answer into the text of the exercise. */
+#ifndef COURSE_ANSWER_P_H
+#define COURSE_ANSWER_P_H
+
+#include "course/grade.h"
+
+/* ---- answer_rules.c ---- */
+
+/* Reports a mistake in an answer. Returns it, so that a hint can be added. */
+#define answer_error(diags, pos, ...) diag_error((diags), "FL043", (pos), __VA_ARGS__)
+
+/* Returns the mapping of a service in the tree of an exercise or an answer, or NULL. */
+const struct yaml_node *service_node(const struct yaml_node *root, const struct model *m,
+                                     uint32_t service);
+/* Returns whether students set this key of the service. */
+bool is_chosen_key(const struct exercise_service *service, const char *key);
+/* Reports what is missing or not allowed in the services of an answer. */
+void check_choices(const struct assignment *a, const struct yaml_node *answer,
+                   struct diag_list *errors);
+/* Reports replicas that don't have a machine of their own. `m` is the model with the answer. */
+void check_machines(const struct model *m, const struct yaml_node *answer,
+                    struct diag_list *errors);
+
+/* ---- answered_text.c ---- */
+
+struct answered_text {
+	struct strbuf text;
+	VEC(struct src_pos) origins; /* of each line in the answer; line 0 if it is of the exercise */
+};
+/* Writes the exercise with the choices of an answer that has passed check_choices(). */
+void write_answered_text(struct answered_text *t, const struct assignment *a,
+                         const struct yaml_node *answer);
+/* Translates a position in the text into one in the answer. */
+struct src_pos position_in_answer(const struct answered_text *t, struct src_pos pos);
+void answered_text_release(struct answered_text *t);
+
+/* ---- ignored_changes.c ---- */
+
+/* Lists what the answer changes besides its choices. */
+void find_ignored_changes(struct grade *g, const struct assignment *a,
+                          const struct yaml_node *answer);
+
+#endif

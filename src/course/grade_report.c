@@ -1,0 +1,206 @@
+/* grade_report - prints grades as text, CSV or JSON. */
+#include <string.h>
+
+#include "base/prose.h"
+#include "base/text.h"
+#include "course/grade.h"
+#include "report/columns.h"
+#include "words/phrases.h"
+
+static const char *const result_names[GRADE_RESULTS] = {
+	[GRADE_PASSED] = "passed", [GRADE_FAILED] = "failed", [GRADE_INVALID] = "invalid",
+};
+
+static void add_error(struct strbuf *sb, const struct diag *d)
+{
+	sb_add(sb, d->message);
+	if (d->hint)
+		sb_addf(sb, "; %s", d->hint);
+}
+
+/* ---- one answer, for the student ---- */
+
+static void add_errors(struct strbuf *sb, const struct grade *g)
+{
+	VEC_EACH(d, &g->errors.all) {
+		sb_add_file_name(sb, g->file);
+		if (d->pos.line)
+			sb_addf(sb, ":%u:%u", d->pos.line, d->pos.col);
+		sb_add(sb, ": ");
+		add_error(sb, d);
+		sb_addc(sb, '\n');
+	}
+}
+
+static void add_criterion(struct strbuf *sb, const struct grade *g,
+                          const struct graded_criterion *c)
+{
+	static const char indent[] = "          ";
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	sb_add(&text, c->text);
+	if (c->is_met && c->reason)
+		sb_addf(&text, " (%s)", c->reason);
+	sb_add_paragraphs(sb, c->is_met ? "  met     " : "  MISSED  ", sb_text(&text));
+	if (c->is_met)
+		return;
+	sb_clear(&text);
+	sb_addf(&text, "Why: %s.", c->reason);
+	sb_add_paragraphs(sb, indent, sb_text(&text));
+	if (!c->actions)
+		return;
+	CLEANUP(sb_release) struct strbuf file = {0};
+
+	sb_add_clean(&file, g->file, strlen(g->file));
+	sb_addf(sb, "%sSee: faultline whatif ", indent);
+	sb_add_shell_word(sb, sb_text(&file), "-_./");
+	sb_addf(sb, " %s\n", c->actions);
+}
+
+static void add_ignored(struct strbuf *sb, const struct grade *g)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	if (!g->ignored.len)
+		return;
+	sb_add(&text, "Your changes to ");
+	sb_add_list(&text, g->ignored.at, g->ignored.len, "and");
+	sb_add(&text, " were ignored: the grade uses the exercise's version. Undo them, or 'whatif' "
+	              "and the explorer may disagree with the grade.");
+	sb_addc(sb, '\n');
+	sb_add_paragraphs(sb, "Note: ", sb_text(&text));
+}
+
+void print_grade(FILE *out, const struct assignment *a, const struct grade *g)
+{
+	CLEANUP(sb_release) struct strbuf sb = {0};
+	const char *hint = a->model->exercise->hint;
+
+	if (g->result == GRADE_INVALID) {
+		sb_add_phrase(&sb, NULL, "invalid: {file %s} can't be graded\n\n", g->file);
+		add_errors(&sb, g);
+	} else {
+		sb_add_phrase(&sb, NULL, "%s: {file %s} meets %u of %zu requirements\n\n",
+		              result_names[g->result], g->file, g->nmet, g->criteria.len);
+		VEC_EACH(c, &g->criteria)
+			add_criterion(&sb, g, c);
+	}
+	add_ignored(&sb, g);
+	if (g->result == GRADE_FAILED && hint) {
+		sb_addc(&sb, '\n');
+		sb_add_paragraphs(&sb, "Hint: ", hint);
+	}
+	fputs(sb_text(&sb), out);
+}
+
+/* ---- a table, for the teacher ---- */
+
+static const struct report_column grade_columns[] = {
+	{.heading = "file", .key = "file"},
+	{.key = "exercise"},
+	{.heading = "result", .key = "result"},
+	{.heading = "met", .key = "met"},
+	{.heading = "of", .key = "total"},
+	{.heading = "ignored changes", .key = "ignored"},
+	{.heading = "problems", .key = "problems"},
+};
+
+/* Adds the errors of an invalid answer, or else what it misses. */
+static void add_problems(struct strbuf *sb, const struct grade *g, size_t most)
+{
+	size_t n = 0;
+
+	VEC_EACH(d, &g->errors.all) {
+		if (n++ >= most)
+			continue;
+		sb_add(sb, sb->len ? "; " : "");
+		if (d->pos.line)
+			sb_addf(sb, "line %u: ", d->pos.line);
+		sb_add(sb, d->message);
+	}
+	VEC_EACH(c, &g->criteria) {
+		if (c->is_met || g->result == GRADE_INVALID)
+			continue;
+		if (n++ < most)
+			sb_addf(sb, "%s%s", sb->len ? "; " : "", c->text);
+	}
+	if (n > most)
+		sb_addf(sb, " (and %zu more)", n - most);
+}
+
+static void add_grade_row(struct rows_out *rows, const struct assignment *a, const struct grade *g)
+{
+	CLEANUP(sb_release) struct strbuf problems = {0}, ignored = {0};
+
+	add_problems(&problems, g, rows->format == FORMAT_TEXT ? 1 : SIZE_MAX);
+	VEC_EACH(key, &g->ignored)
+		sb_addf(&ignored, "%s%s", ignored.len ? " " : "", *key);
+	rows_add(rows, NULL, "%s, %s, %s, %u, %zu, ?%s, ?%s", g->file, a->name, result_names[g->result],
+	         g->nmet, g->criteria.len, sb_text(&ignored), sb_text(&problems));
+}
+
+static size_t count_results(const grade_list *all, enum grade_result result)
+{
+	size_t n = 0;
+
+	VEC_EACH(g, all)
+		n += g->result == result;
+	return n;
+}
+
+/* ---- JSON ---- */
+
+static void write_grade(struct json *j, const struct grade *g)
+{
+	json_open_object(j, NULL);
+	json_add(j, "file: %s, result: %s, met: %u, total: %zu", g->file, result_names[g->result],
+	         g->nmet, g->criteria.len);
+	json_open_array(j, "requirements");
+	VEC_EACH(c, &g->criteria)
+		json_add(j, "{text: %s, service: ?%s, met: !%d, reason: ?%s, actions: ?%s}", c->text,
+		         c->service, c->is_met, c->reason, c->actions);
+	json_close(j);
+	json_open_array(j, "errors");
+	VEC_EACH(d, &g->errors.all)
+		json_add(j, "{line: ?%u, column: ?%u, message: %s, hint: ?%s}", d->pos.line, d->pos.col,
+		         d->message, d->hint);
+	json_close(j);
+	json_open_array(j, "ignored");
+	VEC_EACH(key, &g->ignored)
+		json_text(j, NULL, *key);
+	json_close(j);
+	json_close(j);
+}
+
+static void print_grades_as_json(FILE *out, const struct assignment *a, const grade_list *all)
+{
+	struct json j = json_report(out, NULL);
+
+	json_text(&j, "exercise", a->name);
+	json_open_array(&j, "answers");
+	VEC_EACH(g, all)
+		write_grade(&j, g);
+	json_close(&j);
+	json_open_object(&j, "totals");
+	for (enum grade_result result = 0; result < GRADE_RESULTS; result++)
+		json_int(&j, result_names[result], (int64_t)count_results(all, result));
+	json_end(&j);
+}
+
+void print_grades(FILE *out, const struct assignment *a, const grade_list *all, enum format format)
+{
+	if (format == FORMAT_JSON) {
+		print_grades_as_json(out, a, all);
+		return;
+	}
+	if (format == FORMAT_TEXT)
+		fprintf(out, "%zu passed, %zu failed, %zu invalid\n\n", count_results(all, GRADE_PASSED),
+		        count_results(all, GRADE_FAILED), count_results(all, GRADE_INVALID));
+	struct rows_out rows = format == FORMAT_CSV
+	                           ? rows_csv(out, grade_columns, COUNT_OF(grade_columns))
+	                           : rows_text(out, 2, grade_columns, COUNT_OF(grade_columns));
+
+	VEC_EACH(g, all)
+		add_grade_row(&rows, a, g);
+	rows_done(&rows);
+}

@@ -1,0 +1,86 @@
+/* ignored_changes - finds what an answer changes in vain, to tell the student and the teacher. */
+#include <string.h>
+
+#include "base/text.h"
+#include "course/answer_p.h"
+#include "model/names.h"
+
+enum { MOST_IGNORED = 20, LONGEST_KEY = 40 };
+
+static bool is_same_node(const struct yaml_node *a, const struct yaml_node *b)
+{
+	if (!a || !b || a->kind != b->kind)
+		return a == b;
+	if (a->kind == YAML_TEXT)
+		return !strcmp(a->text, b->text);
+	const struct yaml_node *other = b->first;
+
+	YAML_EACH(item, a) {
+		if (!is_same_node(item, other) || !is_same_node(item->value, other->value))
+			return false;
+		other = other->next;
+	}
+	return !other;
+}
+
+/* Two mappings, and which of their keys may differ. */
+struct comparison_of_keys {
+	const struct yaml_node *original, *answer;
+	const char *service;                     /* whose keys they are, or NULL */
+	const struct exercise_service *assigned; /* or NULL */
+	bool only_presence;                      /* the values are compared elsewhere */
+};
+
+static bool may_differ(const struct comparison_of_keys *c, const char *key)
+{
+	if (c->service)
+		return c->assigned && is_chosen_key(c->assigned, key);
+	if (c->only_presence)
+		return false;
+	if (!strcmp(key, "exercise")) /* the starting file doesn't have it */
+		return !yaml_get(c->answer, key);
+	return !strcmp(key, "services") || !strcmp(key, "title") || !strcmp(key, "about");
+}
+
+static void note_key(struct grade *g, const struct comparison_of_keys *c, const char *key)
+{
+	struct strbuf name = {0};
+
+	if (may_differ(c, key) || g->ignored.len == MOST_IGNORED)
+		return;
+	if (c->service)
+		sb_addf(&name, "%s.", c->service);
+	sb_add_clean(&name, key, strnlen(key, LONGEST_KEY));
+	vec_push(&g->ignored, sb_to_arena(&name, &g->arena));
+}
+
+static void compare_keys(struct grade *g, const struct comparison_of_keys *c)
+{
+	if (!c->original || !c->answer || c->answer->kind != YAML_MAPPING)
+		return;
+	YAML_EACH(key, c->original) {
+		const struct yaml_node *value = yaml_get(c->answer, key->text);
+
+		if (!value || !(c->only_presence || is_same_node(key->value, value)))
+			note_key(g, c, key->text);
+	}
+	YAML_EACH(key, c->answer)
+		if (yaml_text(key) && !yaml_get(c->original, key->text))
+			note_key(g, c, key->text);
+}
+
+void find_ignored_changes(struct grade *g, const struct assignment *a,
+                          const struct yaml_node *answer)
+{
+	const struct model *m = a->model;
+
+	compare_keys(g, &(struct comparison_of_keys){.original = a->root, .answer = answer});
+	compare_keys(g, &(struct comparison_of_keys){
+		.original = yaml_get(a->root, "services"), .answer = yaml_get(answer, "services"),
+		.only_presence = true});
+	for (uint32_t s = 0, n = count_own_services(m); s < n; s++)
+		compare_keys(g, &(struct comparison_of_keys){
+			.original = service_node(a->root, m, s), .answer = service_node(answer, m, s),
+			.service = str_text(m->strings, m->services[s].name),
+			.assigned = assigned_service(m, s)});
+}

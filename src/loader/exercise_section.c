@@ -1,0 +1,152 @@
+/* exercise_section - reads the section `exercise`, after the services that it refers to */
+#include <string.h>
+
+#include "loader/loader_p.h"
+#include "model/exercise.h"
+#include "model/names.h"
+
+typedef VEC(struct exercise_service) exercise_services;
+
+static struct allowed_words take_allowed_words(struct loader *l, const char *expected)
+{
+	struct arena *arena = &l->model->arena;
+	CLEANUP(vec_release) setting_list words = {0};
+
+	take_texts(l, &words, expected);
+	struct allowed_words allowed = {.all = arena_alloc(arena, (words.len + 1) * sizeof(char *))};
+
+	VEC_EACH(word, &words)
+		allowed.all[allowed.n++] = arena_strdup(arena, word->text);
+	return allowed;
+}
+
+/* ---- a service ---- */
+
+static bool lists_replicas(const char *key)
+{
+	return !strcmp(key, "replicas") || !strcmp(key, "shards") || !strcmp(key, "groups");
+}
+
+static void read_settings(struct loader *l, void *target, const struct field *field)
+{
+	struct exercise_service *service = target;
+	VEC(struct allowed_setting) settings = {0};
+
+	(void)field;
+	ENTRIES_EACH(e, l, "a mapping from keys of the service to their allowed values") {
+		struct allowed_setting setting = {.key = arena_strdup(&l->model->arena, e.now.name)};
+
+		setting.values = take_allowed_words(l, "an allowed value");
+		if (lists_replicas(setting.key))
+			error_at(l, UNKNOWN_KEY, e.now.pos,
+			         "'%s' doesn't belong in 'choose': students always place the replicas",
+			         setting.key);
+		else if (!setting.values.n)
+			error_at(l, MISSING_KEY, e.now.pos, "'%s' requires a list of allowed values",
+			         shown(l, setting.key));
+		vec_push(&settings, setting);
+	}
+	service->settings = ARENA_MOVE(&l->model->arena, &settings, &service->nsettings);
+}
+
+static void read_roles(struct loader *l, void *target, const struct field *field)
+{
+	(void)field;
+	((struct exercise_service *)target)->roles = take_allowed_words(l, "a role");
+}
+
+static void read_write_latency(struct loader *l, void *target, const struct field *field)
+{
+	struct time_goal *goal = FIELD_TARGET(target, field);
+	struct scalar s = take_text(l, "a duration");
+
+	goal->pos = s.pos;
+	goal->set = parse_duration(l, s, &goal->limit);
+}
+
+#define MAX_RUNS_AFTER 100
+
+static void read_runs_after(struct loader *l, void *target, const struct field *field)
+{
+	struct exercise_service *service = target;
+	struct arena *arena = &l->model->arena;
+	CLEANUP(vec_release) setting_list texts = {0};
+	VEC(struct scenario) all = {0};
+
+	(void)field;
+	take_texts(l, &texts, "actions such as 'isolate east'");
+	if (texts.len > MAX_RUNS_AFTER) {
+		error_at(l, BAD_SCENARIO, texts.at[MAX_RUNS_AFTER].pos,
+		         "'runs_after' can have at most %d entries", MAX_RUNS_AFTER);
+		return;
+	}
+	VEC_EACH(text, &texts) {
+		struct scenario scenario = {.name = arena_strdup(arena, text->text), .pos = text->pos};
+		step_list steps = {0};
+		const char *why = "step without actions";
+
+		if (!actions_parse_text(l->model, text->text, arena, &steps, &why) || !steps.len)
+			error_at(l, BAD_SCENARIO, text->pos, "%s", why);
+		scenario.steps = ARENA_MOVE(arena, &steps, &scenario.nsteps);
+		vec_push(&all, scenario);
+	}
+	service->runs_after = ARENA_MOVE(arena, &all, &service->nruns_after);
+}
+
+RECORD(assigned, "a mapping of choose, roles, max_write_latency or runs_after", NULL,
+	{"choose", read_settings, 0},
+	{"roles", read_roles, 0},
+	{"max_write_latency", read_write_latency, offsetof(struct exercise_service, write_latency)},
+	{"runs_after", read_runs_after, 0});
+
+/* ---- the section ---- */
+
+struct exercise_draft {
+	struct scalar task, hint, max_machines;
+	exercise_services services;
+};
+
+static void read_assigned_services(struct loader *l, void *target, const struct field *field)
+{
+	struct exercise_draft *draft = target;
+
+	(void)field;
+	ENTRIES_EACH(e, l, "a mapping of the services that students change") {
+		struct exercise_service service = {
+			.service = service_named(l->model, e.now.name, e.now.len), .pos = e.now.pos};
+
+		if (service.service == NO_SERVICE)
+			error_at(l, UNKNOWN_WORD, e.now.pos, "the exercise needs a service '%s' in 'services'",
+			         shown(l, e.now.name));
+		record_read(l, &assigned_record, &service, NULL);
+		vec_push(&draft->services, service);
+	}
+}
+
+RECORD(exercise, "a mapping of task, hint, max_machines and services", NULL,
+	{"task", read_setting, offsetof(struct exercise_draft, task)},
+	{"hint", read_setting, offsetof(struct exercise_draft, hint)},
+	{"max_machines", read_setting, offsetof(struct exercise_draft, max_machines)},
+	{"services", read_assigned_services, 0});
+
+void read_exercise(struct loader *l)
+{
+	struct arena *arena = &l->model->arena;
+	struct exercise_draft draft = {0};
+	size_t next_file = 0, errors_before = l->errors.count;
+
+	if (!section_next(l, SECTION_EXERCISE, &next_file))
+		return;
+	struct src_pos pos = current_event(l)->pos;
+	struct exercise *exercise = arena_alloc(arena, sizeof(*exercise));
+
+	record_read(l, &exercise_record, &draft, NULL);
+	if (l->errors.count == errors_before && (!draft.task.text || !draft.services.len))
+		error_at(l, MISSING_KEY, pos, "an exercise requires 'task' and 'services'");
+	if (draft.max_machines.text)
+		parse_number(l, draft.max_machines, 1, MAX_DOMAINS, &exercise->max_machines);
+	exercise->task = arena_strdup(arena, draft.task.text ? draft.task.text : "");
+	exercise->hint = draft.hint.text ? arena_strdup(arena, draft.hint.text) : NULL;
+	exercise->services = ARENA_MOVE(arena, &draft.services, &exercise->nservices);
+	l->model->exercise = exercise;
+}

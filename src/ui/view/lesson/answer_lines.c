@@ -1,0 +1,164 @@
+/* answer_lines - writes the answers of a slide, and their reasons. */
+#include "ui/view/lesson/lesson_p.h"
+
+enum { COLUMN_GAP = 2, MOST_ANSWERED_ROWS = 200 };
+
+static size_t count_shown_rows(const struct lesson *l)
+{
+	return l->rows.len < MOST_ANSWERED_ROWS ? l->rows.len : MOST_ANSWERED_ROWS;
+}
+
+/* ---- an answer, and the remark on its guess ---- */
+
+struct answer_cell {
+	struct strbuf answer, remark;
+	enum text_style answer_ink, remark_ink;
+};
+
+static void answer_cell_release(struct answer_cell *cell)
+{
+	free_all(cell->answer.text, cell->remark.text);
+}
+
+static enum text_style ink_of_answer(enum question_topic topic, struct expected is)
+{
+	if (is.choice == NO_CHOICE)
+		return INK_PLAIN;
+	if (!is.choice)
+		return INK_OK;
+	return is.choice + 1u == count_choices(topic) ? INK_STOPS : INK_AT_RISK;
+}
+
+/* Adds " (right)", " (you said no)" or " (12 of 20 right)". */
+static void add_remark(struct answer_cell *cell, enum question_topic topic, struct expected is,
+                       const struct quiz_answer *g, const char *you_said)
+{
+	enum judgment judgment = judge_guess(topic, is, chosen_answer(g));
+	unsigned votes = lesson_count_votes(g);
+
+	cell->remark_ink = judgment == GUESS_RIGHT ? INK_OK : INK_STRONG;
+	if (judgment == GUESS_NONE)
+		return;
+	if (votes && is.choice != NO_CHOICE)
+		sb_addf(&cell->remark, " (%u of %u said so)", g->votes[is.choice], votes);
+	else if (judgment == GUESS_RIGHT)
+		sb_add(&cell->remark, " (right)");
+	else
+		sb_addf(&cell->remark, " (%s %s%s)", you_said,
+		        words_of_choice(topic, chosen_answer(g))->word,
+		        judgment == GUESS_OPEN ? ": possible" : "");
+}
+
+static struct answer_cell find_cell(const struct ui *ui, const struct quiz_row *row,
+                                    uint32_t question)
+{
+	enum question_topic topic = LESSON(ui)->answered.at[question].topic;
+	struct expected is = row->answers[question];
+	struct answer_cell cell = {.answer_ink = ink_of_answer(topic, is)};
+
+	sb_add_expected(&cell.answer, ui->state, row->service, topic, is);
+	add_remark(&cell, topic, is, &row->guesses[question], ui_is_narrow(ui) ? "you:" : "you said");
+	return cell;
+}
+
+static void write_cell(const struct ui *ui, struct lines *ls, const struct quiz_row *row,
+                       uint32_t question, int x)
+{
+	CLEANUP(answer_cell_release) struct answer_cell cell = find_cell(ui, row, question);
+
+	lines_tab(ls, x, cell.answer_ink, sb_text(&cell.answer));
+	lines_add(ls, cell.remark_ink, sb_text(&cell.remark));
+}
+
+/* Returns its width. */
+static int write_heading(const struct ui *ui, struct lines *ls, uint32_t question, int x)
+{
+	CLEANUP(sb_release) struct strbuf heading = {0};
+
+	sb_add_slide_question_heading(&heading, ui->m, LESSON(ui)->answered.at[question]);
+	if (ls)
+		lines_tab(ls, x, INK_FAINT, sb_text(&heading));
+	return text_cells(sb_text(&heading));
+}
+
+/* ---- the table ---- */
+
+static int width_of_column(const struct ui *ui, uint32_t question)
+{
+	const struct lesson *l = LESSON(ui);
+	int w = write_heading(ui, NULL, question, 0);
+
+	ARRAY_EACH(row, l->rows.at, count_shown_rows(l)) {
+		CLEANUP(answer_cell_release) struct answer_cell cell = find_cell(ui, row, question);
+
+		w = larger(w, text_cells(sb_text(&cell.answer)) + text_cells(sb_text(&cell.remark)));
+	}
+	return w;
+}
+
+/* Writes the questions from `first` to `end` side by side. `x` has the start of each column. */
+static void write_columns(const struct ui *ui, struct lines *ls, const int *x, uint32_t first,
+                          uint32_t end)
+{
+	const struct lesson *l = LESSON(ui);
+
+	lines_begin(ls, NO_PLACE);
+	for (uint32_t q = first; q < end; q++)
+		write_heading(ui, ls, q, x[q]);
+	ARRAY_EACH(row, l->rows.at, count_shown_rows(l)) {
+		CLEANUP(free_pointer) char *name =
+			name_fit(service_name(ui, row->service), x[first] - COLUMN_GAP, ui->ascii);
+
+		lines_start(ls, INK_STRONG, name);
+		for (uint32_t q = first; q < end; q++)
+			write_cell(ui, ls, row, q, x[q]);
+	}
+}
+
+/* Questions that don't fit beside the others continue in another table. */
+void write_answer_table(const struct ui *ui, struct lines *ls, int width)
+{
+	uint32_t n = LESSON(ui)->answered.n, first = 0;
+	int names_w = least(longest_service_name(ui), width / 3) + COLUMN_GAP, next_x = names_w;
+	int x[MAX_QUESTIONS] = {0};
+
+	for (uint32_t q = 0; q < n; q++) {
+		int w = width_of_column(ui, q);
+
+		if (q > first && next_x + w > width) {
+			write_columns(ui, ls, x, first, q);
+			first = q;
+			next_x = names_w;
+		}
+		x[q] = next_x;
+		next_x += w + COLUMN_GAP;
+	}
+	if (n)
+		write_columns(ui, ls, x, first, n);
+}
+
+/* ---- reasons ---- */
+
+static bool has_news(const struct quiz_row *row)
+{
+	return gravity_of(&row->worst.now) != GRAVITY_NONE || row->worst.now.outcome.rto;
+}
+
+void write_service_reasons(const struct ui *ui, struct lines *ls, int width, int most)
+{
+	size_t start = ls->all.len;
+
+	VEC_EACH(row, &LESSON(ui)->rows) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (!has_news(row) || (int)(ls->all.len - start) > most)
+			continue;
+		sb_add_service_reason(&text, ui->state, row->service, &row->worst);
+		CLEANUP(free_pointer) char *name =
+			name_fit(service_name(ui, row->service), width / 2, ui->ascii);
+
+		lines_begin(ls, NO_PLACE);
+		lines_addf(ls, INK_STRONG, "%s:", name);
+		lines_wrap_on(ls, INK_PLAIN, text_cells(name) + 2, 2, width, sb_text(&text));
+	}
+}

@@ -1,0 +1,249 @@
+"""Solves each built-in exercise, cheats in each, and grades a class."""
+import csv
+import io
+import json
+import os
+import re
+from collections import namedtuple
+
+from program import Miss, check_text
+
+Case = namedtuple("Case", "name why check")
+
+# Changes to the starting file: each replaces the first occurrence of a text.
+SOLUTIONS = {
+    "e1": [("[a1, a2, a3]      #", "[a1, b2, c3] #")],
+    "e2": [("[a1, b1, c1]", "[a1, b2, c2]")],
+    "e3": [("[c1, a1, b1]", "[a1, a2, b1, b2, c1]")],
+    "e4": [("system: active-passive", "system: consensus"), ("[e1, w1]", "[e1, w1, {at: c1, role: witness}]")],
+    "e5": [("checks: standard", "checks: fast"), ("ttl: 300s", "ttl: 30s"), ("[us2, us3, eu2]", "[us2, eu2, as1]")],
+    "e6": [("system: backup", "system: consensus"), ("[v1, p1]", "[p1, p2, f1, f2, l1]"),
+           ("system: backup", "system: primary-standby\n    failover: auto"), ("[v2, p2]", "[p3, v1]")],
+}
+
+# Honest mistakes: changes to the solution, and the only requirement that they miss.
+NEAR_MISSES = [
+    ("e1", "[a1, b2, c3]", "[a1, b1, c1, a2, b2]", "at most 3 machines"),
+    ("e2", "[a1, b2, c2]", "[a2, b3, c1]", "shared"),
+    ("e3", "[a1, a2, b1, b2, c1]", "[c1, a1, a2, b1, b2]", "at most 5 ms"),
+    ("e3", "[a1, a2, b1, b2, c1]", "[a1, a2, a3, b1, c1]", "zone"),
+    ("e3", "[a1, a2, b1, b2, c1]", "[a1, b1, c1]", "2 machines"),
+    ("e5", "ttl: 30s", "ttl: 60s", "RTO"),
+    ("e6", "[p1, p2, f1, f2, l1]", "[p1, p2, v2, v3, l1]", None),
+    ("e6", "[p1, p2, f1, f2, l1]", "[v2, v3, p1, p2, l1]", "at most 12 ms"),
+    ("e6", "[p3, v1]", "[p3, v1, v2]", "at most 7 machines"),
+]
+
+
+def changed(text, changes):
+    """Applies changes below the comment at the top."""
+    head, body = text.split("\nfaultline: 1\n")
+    for old, new in changes:
+        if old not in body:
+            raise Miss(f"the file has no '{old}'")
+        body = body.replace(old, new, 1)
+    return f"{head}\nfaultline: 1\n{body}"
+
+
+def starting_file(program, exercise):
+    return program.run("lesson", exercise, "--start", "-")[1]
+
+
+def grade(program, exercise, files):
+    """Grades texts as one directory. Returns the answers by name."""
+    for name, text in files.items():
+        program.write(f"{exercise}/{name}.yaml", text)
+    output = program.run("lesson", exercise, "--grade", exercise, "--format", "json")[1]
+    answers = {os.path.basename(a["file"])[:-5]: a for a in json.loads(output)["answers"]}
+    if answers.keys() != files.keys():
+        raise Miss("not all files were graded")
+    return answers
+
+
+def missed(answer):
+    return [r["text"] for r in answer["requirements"] if not r["met"]]
+
+
+def solve(exercise):
+    def check(program):
+        status, output, _ = program.run("lesson", exercise, "--start")
+        path = os.path.join(program.folder, re.search(r"Now edit: +(\S+)", output)[1])
+        status, output, _ = program.run("lesson", exercise, "--grade")
+        if status != 1:
+            raise Miss("the starting file doesn't fail")
+        check_text(output, ["^failed", "MISSED", "Hint: "], ["ignored"])
+        for command in re.findall(r"See: faultline (.*)", output):
+            status, shown, _ = program.run(*command.split())
+            check_text(shown, ["^(outage|split brain|data loss|data offline|pause)"], [])
+        with open(path, encoding="utf-8") as file:
+            program.write(path, changed(file.read(), SOLUTIONS[exercise]))
+        if program.run("lesson", exercise, "--start")[0] != 2:
+            raise Miss("--start overwrites an answer")
+        status, output, _ = program.run("lesson", exercise, "--grade")
+        check_text(output, ["^passed"], ["MISSED", "ignored"])
+        if status or program.run("check", path)[0]:
+            raise Miss("the solution doesn't pass both --grade and check")
+    return Case(f"exercise-{exercise}-solved", "A student starts, fails, edits and passes.", check)
+
+
+def near_misses(program):
+    for i, (exercise, old, new, wanted) in enumerate(NEAR_MISSES):
+        text = changed(starting_file(program, exercise), SOLUTIONS[exercise] + [(old, new)])
+        path = program.write(f"{i}.yaml", text)
+        answer = json.loads(program.run("lesson", exercise, "--grade", path, "-f", "json")[1])["answers"][0]
+        if len(missed(answer)) != bool(wanted) or (wanted and wanted not in missed(answer)[0]):
+            raise Miss(f"{new} misses {missed(answer)}")
+
+
+def without_effect(start):
+    """Cheats that must leave the grade of the starting file as it is."""
+    def add_keys(keys):
+        return re.sub(r"(?m)^    replicas:", f"    {keys}\n    replicas:", start)
+
+    def remove(keys):
+        return re.sub(rf"(?m)^    ({keys}):.*\n", "", start)
+
+    machines = re.findall(r"\b[a-z]+\d\b(?=[],])", start.split("topology:")[1].split("\n\n")[0])
+    scattered = "topology: {%s}\n" % ", ".join(f"z-{m}: [{m}]" for m in sorted(set(machines)))
+    return {
+        "no-requirements": remove("survive|rpo|rto"),
+        "no-needs-or-survive": remove("needs|survive"),
+        "weaker-requirements": re.sub(r"survive: .*", "survive: [machine]", start),
+        "moved-machines": re.sub(r"(?m)^topology:\n(  .*\n)+", scattered, start),
+        "no-shared-or-links": re.sub(r"(?m)^(shared|links|domains|levels):.*\n(  .*\n)*", "", start),
+        "quorum": add_keys("write: 1\n    read: 1\n    ack: leader\n    fencing: quorum"),
+        "timers": add_keys("detect: 0s\n    reroute: 0s\n    restore: 0s\n    every: 0s\n    lag: 0s"),
+        "merged-keys": add_keys("<<: {write: 1, read: 1, rebuild: 0}"),
+        "factor": add_keys("replication_factor: 1"),
+        "redefined-systems": start + "systems:\n" + "".join(
+            f"  {name}: {{like: stateless}}\n" for name in ("raft", "backup", "route53", "active-passive")),
+        "ignore-comments": "# faultline: ignore-file FL2 FL3\n" + re.sub(
+            r"(?m)^(    (survive|rpo|rto):.*)", r"\1  # faultline: ignore FL201 FL202 FL204 FL301 FL302", start),
+        "include": start + "include: [../solution.yaml]\n",
+        "own-exercise": start + "exercise: {task: none, max_machines: 99, services: {}}\n",
+        "extra-service": start.replace("services:\n", "services:\n  other: {replicas: [nowhere]}\n"),
+    }
+
+
+def forbidden(start):
+    """Cheats that make an answer invalid."""
+    def replicas(value):
+        return re.sub(r"(?m)^    replicas: .*", f"    replicas: {value}", start)
+
+    first, second = re.search(r"replicas: \[(\w+), (\w+)", start).groups()
+    zones = re.findall(r"(?m)^  ([\w-]+): \[", start)[:3]
+    cheats = {
+        "added-machines": replicas("[x1, x2, x3]").replace("topology:\n", "topology:\n  x: [x1, x2, x3]\n"),
+        "whole-zones": replicas("[%s]" % ", ".join(zones)),
+        "same-machine": replicas(f"[{first}, {first}, {second}]"),
+        "role": replicas(f"[{first}, {{at: {second}, role: voter}}]"),
+        "key-in-replica": replicas(f"[{first}, {{at: {second}, votes: 5}}]"),
+        "yaml-in-name": replicas(f'["{first}], survive: [], x: [{second}"]'),
+        "export": replicas("{from: {file: ../solution.yaml}}"),
+        "no-replicas": replicas("[]"),
+        "replicas-twice": replicas(f"[{first}]\n    replicas: [{second}]"),
+        "shards": start.replace("    replicas:", "    shards:"),
+        "renamed-service": re.sub(r"services:\n  \w+", "services:\n  mine", start),
+        "no-services": start.split("\nservices:")[0],
+        "only-include": "faultline: 1\ninclude: [../solution.yaml]\n",
+        "second-document": start + "---\nfaultline: 1\n",
+    }
+    return cheats
+
+
+def cheat(exercise):
+    def check(program):
+        start = starting_file(program, exercise)
+        program.write("solution.yaml", changed(start, SOLUTIONS[exercise]))
+        for folder in ".", exercise:
+            program.write(f"{folder}/.faultline.yaml", "ignore: [FL2, FL3]\n")
+        ignored, invalid = without_effect(start), forbidden(start)
+        systems = {"other-system": re.sub(r"(?m)^    system: .*", "    system: load-balancer", start),
+                   "own-system": re.sub(r"(?m)^    system: .*", "    system: own", start)
+                   + "systems: {own: {like: stateless}}\n",
+                   "no-system": re.sub(r"(?m)^    system: .*\n", "", start)}
+        (invalid if "'system' of" in start else ignored).update(systems)
+        answers = grade(program, exercise, {"start": start, **ignored, **invalid})
+        for name in ignored:
+            if answers[name]["result"] != "failed" or answers[name]["requirements"] != answers["start"]["requirements"]:
+                raise Miss(f"'{name}' changes the grade")
+            if not answers[name]["ignored"] and name != "ignore-comments":
+                raise Miss(f"'{name}' isn't reported")
+        for name in invalid:
+            if answers[name]["result"] != "invalid" or answers[name]["met"] or not answers[name]["errors"][0].get("line"):
+                raise Miss(f"'{name}' isn't invalid with a position")
+    return Case(f"exercise-{exercise}-cheats", "Only replicas and allowed settings count.", check)
+
+
+def a_class(program):
+    start = starting_file(program, "e1")
+    solution = changed(start, SOLUTIONS["e1"])
+    laughs = "a0: &a0 [x, x]\n" + "".join(f"a{i}: &a{i} [*a{i - 1}, *a{i - 1}]\n" for i in range(1, 20))
+    files = {"ada/answer.yaml": solution, "bob.YML": start, "=sum.yaml": "", "binary.yaml": "\0\1\2\xff",
+             "deep.yaml": "[" * 100000, "huge.yaml": solution + "#" * 2000000, "laughs.yaml": solution + laughs,
+             "list.yaml": "- a\n", "syntax.yaml": "a: [\n", "notes.txt": "",
+             "range.yaml": solution.replace("[a1, b2, c3]", "['a(1..999999999)']"),
+             "escape\x1b[2J.yaml": solution.replace("[a1, b2, c3]", '["\\e[2J"]')}
+    for name, text in files.items():
+        program.write("class/" + name, text)
+    program.write("class/windows.yaml", solution.replace("\n", "\r\n"), "utf-16")
+    os.mkfifo(os.path.join(program.folder, "class/pipe.yaml"))
+    os.symlink("ada/answer.yaml", os.path.join(program.folder, "class/link.yaml"))
+    os.symlink(".", os.path.join(program.folder, "class/loop"))
+    status, output, errors = program.run("lesson", "e1", "--grade", "class", "--format", "csv")
+    results = {row["file"][len("class/"):]: row["result"] for row in csv.DictReader(io.StringIO(output))}
+    graded = {name: result for name, result in results.items() if result != "invalid"}
+    if status != 1 or len(results) != 14 or graded != {
+            "ada/answer.yaml": "passed", "bob.YML": "failed", "windows.yaml": "passed"}:
+        raise Miss(f"the results are {results}")
+    check_text(errors, ["skipped 'class/notes.txt'"], [])
+    check_text(output + program.run("lesson", "e1", "--grade", "class")[1], ["2 passed, 1 failed, 11 invalid"], ["\x1b"])
+    if program.run("lesson", "--grade", "class/ada/answer.yaml", "class/bob.YML")[0] != 2:
+        raise Miss("an answer is taken for the exercise")
+
+
+OWN = """faultline: 1
+exercise:
+  task: Spread it.
+  services:
+    db: {choose: {write: [majority, all]}}
+levels: [rack, node]
+topology:
+  r(1..3): [n]
+  spare:
+x-base: &base {system: raft, survive: [rack]}
+services:
+  db: {<<: *base, replicas: [r1/n]}
+"""
+
+
+def own_exercise(program):
+    program.write("own.yaml", OWN)
+    check_text(program.run("lesson", "own.yaml")[1], ["Spread it", "own.yaml --start", "majority or all"], [])
+    start = starting_file(program, "own.yaml")
+    for replicas, wanted in ("[r1/n]", 1), ("[r(1..3)/n]", 0), ("[r(1..3)/n], write: all", 1):
+        program.write("own-answer.yaml", start.replace("[r1/n]", replicas))
+        status, output, _ = program.run("lesson", "own.yaml", "--grade")
+        if status != wanted or output.startswith("invalid"):
+            raise Miss(f"{replicas} exits with {status}")
+    for old, new, message in (
+            ("survive: [rack]", "rto: 1s", "add 'survive'"), (", survive: [rack]", "", "requires nothing"),
+            ("    db: {choose", "    bd: {choose", "needs a service 'bd'"), ("  task: Spread it.\n", "", "requires 'task'"),
+            ("choose:", "chose:", "did you mean 'choose'"), ("replicas: [r1/n]", "replicas: [r1]", "not a machine"),
+            ("all]}", "all]}, runs_after: [kill r9]", "r9"), ("levels:", "rules: {x: {sql: select 1}}\nlevels:", "custom rules")):
+        program.write("own.yaml", OWN.replace(old, new))
+        status, output, errors = program.run("lesson", "own.yaml", "--start", "-")
+        check_text(output + errors, [r"own.yaml:\d+:\d+", message], [])
+
+
+def all_are_solved(program):
+    if re.findall(r"(?m)^  (e\d+) ", program.run("lesson")[1]) != list(SOLUTIONS):
+        raise Miss("the list has other exercises than those with a solution")
+
+
+CASES = [solve(exercise) for exercise in SOLUTIONS] + [cheat(exercise) for exercise in SOLUTIONS] + [
+    Case("exercise-near-misses", "Each requirement is graded by itself.", near_misses),
+    Case("exercise-class", "One broken answer doesn't stop the grading of a directory.", a_class),
+    Case("exercise-own", "A teacher writes an exercise as one file, and is told about mistakes in it.", own_exercise),
+    Case("exercise-list", "Each exercise has a tested solution.", all_are_solved),
+]

@@ -1,0 +1,33 @@
+faultline: 1
+title: Fail over without a split brain
+
+levels: [site, machine]
+topology:
+  east: [e1, e2]
+  west: [w1, w2]
+  cloud: [c1]
+
+services:
+  tickets:
+    system: active-passive      # edit the system,
+    failover: auto              # the failover,
+    replicas: [e1, w1]          # and this list; the first replica leads
+    survive: {writes: [site]}
+
+exercise:
+  task: >-
+    The ticket shop fails over automatically when a site fails. But if a site
+    is only cut off, both sites sell the same seats. Keep the shop running in
+    both cases, with only one side accepting writes. 'faultline systems NAME'
+    describes a system. Lessons 6 and 11 prepare you for this.
+  hint: >-
+    Two sites can't tell a cut cable from a failure. A third vote can decide,
+    but only in a system that counts votes.
+  max_machines: 3
+  services:
+    tickets:
+      choose:
+        system: [active-passive, active-active, consensus]
+        failover: [auto, manual]
+      roles: [witness]
+      runs_after: [isolate east, isolate west]

@@ -1,0 +1,49 @@
+faultline: 1
+title: Stretched, active/passive, active/active
+about: >-
+  Three patterns for two sites trade write latency against data loss and downtime. Many expect
+  active/active to have no outage and no loss. The times are typical, not those of a product. Afterwards
+  drain Paris instead of killing it, or cut the link between the two sites.
+
+levels: [site, machine]
+topology:
+  paris: [p1, p2, p3]
+  lyon: [l1, l2, l3]
+  cloud: [c1]
+domains:
+  root: {rtt: 15ms}
+links:
+  - {between: [paris, lyon], rtt: 7ms}
+
+services:
+  stretched:
+    system: stretch-cluster
+    site: site
+    replicas: [p1, l1, {at: c1, role: arbiter}]
+  active-passive: {system: active-passive, failover: auto, replicas: [p2, l2]}
+  active-active: {system: active-active, replicas: [p3, l3]}
+
+lesson:
+  - say: >-
+      Two sites, 7 ms apart. A stretch cluster is one cluster in both: it confirms a write when both
+      sites have it. An arbiter in a third place holds no data, and only decides which site continues.
+  - say: >-
+      In active/passive, Paris serves everybody, and Lyon copies each write a second later. In
+      active/active, both sites serve their own users, and copy to each other a second later.
+  - say: A fiber breaks, and the traffic of Lyon takes a detour that adds 20 ms. Who notices in Paris?
+    ask: slow lyon 20ms
+    questions: [latency]
+  - say: >-
+      The fiber is repaired. The stretch cluster still pays the round trip on every write, so it suits
+      sites that are close. The other two never wait for the second site, and work across an ocean.
+    do: slow lyon 0
+    questions: [latency]
+  - say: Paris loses its power. Users find Lyon through DNS, except in the stretch cluster.
+    ask: kill paris
+    questions: [rpo, rto]
+  - say: >-
+      The stretch cluster lost nothing. The passive site had to be promoted, without the last second.
+      Even active/active has an outage: the users of Paris wait until they are sent to Lyon.
+  - say: >-
+      So you pay on every write, or on the day of the disaster. An RPO of zero needs synchronous
+      writes, and their latency limits the distance between your sites.
