@@ -91,7 +91,7 @@ static void expectations__are_what_one_more_death_shows(void **state)
 
 	(void)state;
 	print_message("seed %llu\n", (unsigned long long)first_seed(SEED));
-	for (uint32_t round = 0, rounds = random_cases(400); round < rounds; round++) {
+	for (uint32_t round = 0, rounds = random_cases(1500); round < rounds; round++) {
 		struct plan plan;
 		struct strbuf text = {0};
 
@@ -114,6 +114,7 @@ static void expectations__are_what_one_more_death_shows(void **state)
 		model_free(m);
 		sb_release(&text);
 	}
+	print_message("%u with a spare, %u without\n", seen.spare[true], seen.spare[false]);
 	ARRAY_EACH(n, seen.runs, COUNT_OF(seen.runs))
 		assert_true(cases_are_overridden() || *n > 10);
 	assert_true(cases_are_overridden() || (seen.spare[0] > 20 && seen.spare[1] > 20));
