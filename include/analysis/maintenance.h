@@ -23,7 +23,17 @@ struct maintenance_question {
 	/* further failures at the level of the first domain that must do no more harm than now */
 	uint32_t headroom;
 	struct work_limit *work_limit;            /* can end the search for suggestions; or NULL */
+	/*
+	 * Returns whether the pods that the step evicts certainly have room elsewhere; or NULL. It is
+	 * only called if a disruption budget waits for them.
+	 */
+	bool (*has_room)(const struct maintenance_question *q);
+	const void *context; /* for `has_room` */
 };
+
+/* A doubt with READING_BUDGET, and the number of its pods that a drain evicts. */
+struct exceeded_budget { const struct doubt *doubt; uint32_t pods; };
+typedef VEC(struct exceeded_budget) budget_list;
 
 struct harmed_shard { uint32_t shard; enum shard_harm harm; };
 typedef VEC(struct harmed_shard) harmed_list;
@@ -38,6 +48,9 @@ struct maintenance_answer {
 	bool allowed; /* as stated, and under the readings of all open doubts */
 	/* If the step does no harm as stated, the doubts under whose readings it does. */
 	deciding_list doubts;
+	/* Budgets that permit no eviction, and those that wait for evicted pods to become ready. */
+	budget_list blocking;
+	budget_list may_block, slowing; /* if it is unknown that these have room, and if they have */
 	struct state *after;                 /* the state with the step applied */
 	harmed_list harmed;                  /* worst first, then in file order */
 	/* the load of machines after the step, [domain], and where leaders move */

@@ -72,9 +72,12 @@ struct step reading_of_step(const struct reading *r, const struct state *stated,
 bool step_takes_machine(const struct model *m, const struct step *step, domain_id machine);
 /*
  * Returns whether a step takes a machine of the doubt that is up in `before`, by a kill, a drain
- * or a partition.
+ * or a partition. If the doubt has a spare, the step must take more pods than that.
  */
 bool step_takes_doubted(const struct state *before, const struct step *step, const struct doubt *d);
+/* Returns how many of the machines of a doubt the step takes, with repeated ones. */
+uint32_t count_taken_pods(const struct state *before, const struct step *step,
+                          const struct doubt *d);
 
 /* Returns how many of the first steps of a state are those of the scenario 'as-found'. */
 size_t state_as_found_steps(const struct state *s);

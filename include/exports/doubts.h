@@ -21,7 +21,7 @@
  */
 struct doubt_form {
 	const char *id;      /* "pages"; the ID for --assume is then "netbox-pages" */
-	/* READING_NONE for what was skipped, READING_STATE, READING_MORE or READING_VALUE */
+	/* READING_NONE for what was skipped, or another one that a file can state */
 	enum doubt_reading reading;
 	const char *text;    /* what is unknown; completes "can't tell, because ..." */
 	const char *run;     /* the command that settles it, or NULL */
@@ -49,6 +49,10 @@ struct found_doubt {
 	VEC(uint32_t) machines;
 	/* the doubt ends if none has shards; final: those that have, and none for READING_MORE */
 	VEC(uint32_t) services;
+	/* as in struct doubt */
+	uint32_t spare;
+	bool is_movable;
+	const char *restarts;
 	const char *key, *value;      /* READING_VALUE: what the services have otherwise */
 	const char *id, *text, *run, *fix; /* final; the last two can be NULL */
 };

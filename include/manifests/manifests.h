@@ -170,6 +170,8 @@ bool is_template(const struct source *source, const struct diag_list *diags);
 enum kustomize_use { KUSTOMIZE_UNUSED, KUSTOMIZE_PATCH, KUSTOMIZE_RESOURCE };
 /* `path` is relative to the directory of the kustomization. */
 enum kustomize_use find_kustomize_use(const struct source *kustomization, const char *path);
+/* Whether a text is a list of StatefulSets or budgets, as kubectl prints it. */
+bool adds_to_exported_pods(const struct source *source);
 /*
  * Whether all other files of a source are exports of nodes and pods, and there are both.
  * `has_nodes`: the nodes are known without them.

@@ -24,6 +24,7 @@ enum doubt_reading {
 	READING_MORE,     /* an unseen shard without a spare is on each of its machines */
 	READING_LOCATION, /* its machines are in the domain that the step takes at its level */
 	READING_VALUE,    /* the service has another setting, or another system */
+	READING_BUDGET,   /* a drain that evicts more than `spare` of its pods never ends */
 	/* those that come from systems */
 	READING_SERVICE,  /* the service needs another one, whose members are on its own machines */
 	READING_MANUAL,   /* nothing replaces the leaders of the service */
@@ -32,7 +33,7 @@ enum doubt_reading {
 	READING_STATED,   /* the stated one is less favorable: named if the service stops */
 	READINGS
 };
-#define STATED_READINGS (READING_VALUE + 1)
+#define STATED_READINGS (READING_BUDGET + 1)
 extern const char *const reading_names[READINGS];
 
 /* The dependency that a service has under READING_SERVICE. */
@@ -62,6 +63,17 @@ struct doubt {
 	uint32_t service;    /* or NO_SERVICE */
 	domain_id *machines; /* sorted; none stands for all */
 	uint32_t nmachines;
+	/*
+	 * For READING_MORE and READING_BUDGET: the number of pods that a step may take. With any,
+	 * `machines` has a machine once for each of its pods.
+	 */
+	uint32_t spare;
+	bool is_movable;     /* for READING_BUDGET: evicted pods start wherever there is room */
+	/*
+	 * For READING_MORE: the name of a service with a single replica, or NULL. A drain only restarts
+	 * that elsewhere, and the doubt decides whether it may.
+	 */
+	const char *restarts;
 	uint8_t level;       /* for READING_LOCATION; can be LEVEL_SHARED */
 	struct doubted_need need;
 	/* for READING_VALUE: the setting, if `assumes` of the system lists it; otherwise NULL */

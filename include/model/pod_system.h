@@ -35,6 +35,8 @@ struct pod_system {
 	enum member_need need;
 	bool has_no_data;           /* replicas of a master, or nodes that only answer requests */
 	bool is_arbiter;
+	/* a system that divides its data among the pods, also if they vote, too; or NULL */
+	const char *divided;
 };
 
 /* Call it for each container of a pod. The one with the strictest need decides. */

@@ -69,9 +69,23 @@ bool is_manifest_file(const char *path, bool any_kind)
 	return is_pipe(path) ? reads_as_manifest(path, any_kind) : starts_as_manifest(path, any_kind);
 }
 
+/* Alone, such a list is a manifest. */
+static bool is_list_for_pods(const char *path)
+{
+	struct source source;
+	const char *why;
+
+	if (!read_named_file(&source, path, &why))
+		return false;
+	bool is = adds_to_exported_pods(&source);
+	return_named_file(&source, path);
+	return is;
+}
+
 bool continues_exports(const char *path)
 {
-	return is_export_file(path) || (is_optional_output(path) && access(path, R_OK) == 0);
+	return is_export_file(path) || is_list_for_pods(path) ||
+	       (is_optional_output(path) && access(path, R_OK) == 0);
 }
 
 /* Returns whether a file belongs to the `n` exports before it, or is the first one. */

@@ -336,6 +336,22 @@ static void write_sentence(struct yaml_writer *w, const char *key, const char *t
 	end_line(w);
 }
 
+static void write_pod_keys(struct yaml_writer *w, const struct found_doubt *d)
+{
+	if (d->spare) {
+		begin_line(w, 2, "spare");
+		sb_addf(&w->sb, " %u", d->spare);
+		end_line(w);
+	}
+	if (d->is_movable) {
+		begin_line(w, 2, "movable");
+		sb_add(&w->sb, " true");
+		end_line(w);
+	}
+	if (d->restarts)
+		write_text(w, 2, "restarts", d->restarts);
+}
+
 static void write_doubt(struct yaml_writer *w, const struct found_doubt *d)
 {
 	const struct inventory *inv = w->inv;
@@ -351,6 +367,7 @@ static void write_doubt(struct yaml_writer *w, const struct found_doubt *d)
 	write_text(w, 2, "reading", reading_names[d->form->reading]);
 	write_texts(w, 2, "machines", machines.at, machines.len);
 	write_texts(w, 2, "services", services.at, services.len);
+	write_pod_keys(w, d);
 	if (d->form->reading == READING_VALUE) {
 		begin_line(w, 2, "else");
 		sb_add(&w->sb, " {");

@@ -13,7 +13,7 @@ static const char *copy_text(struct arena *arena, const char *text)
 	return text ? arena_strdup(arena, text) : NULL;
 }
 
-/* Sets the machines of a doubt to those that it has and some more, sorted and each once. */
+/* Adds machines to a doubt, and sorts them. Each is there once, unless pods are counted. */
 static void add_machines(struct arena *arena, struct doubt *d, const domain_id *more, uint32_t n)
 {
 	CLEANUP(vec_release) domain_list all = {0};
@@ -25,7 +25,7 @@ static void add_machines(struct arena *arena, struct doubt *d, const domain_id *
 		vec_push(&all, *machine);
 	vec_sort(&all, by_number);
 	for (size_t i = 0; i < all.len; i++)
-		if (!kept || all.at[i] != all.at[kept - 1])
+		if (!kept || d->spare || all.at[i] != all.at[kept - 1])
 			all.at[kept++] = all.at[i];
 	if (kept == d->nmachines)
 		return;
@@ -52,6 +52,8 @@ static bool extend_known_doubt(struct loader *l, const struct stated_doubt *agai
 
 		if (!is_same_doubt(known, again))
 			continue;
+		if (known->doubt.spare) /* its pods would be counted twice */
+			return true;
 		if (known->doubt.nmachines && again->doubt.nmachines)
 			add_machines(&l->builder.model->arena, &known->doubt, again->doubt.machines,
 			             again->doubt.nmachines);
@@ -74,7 +76,10 @@ void add_stated_doubt(struct loader *l, const struct stated_doubt *stated)
 		.id = copy_text(arena, from->id), .text = copy_text(arena, from->text),
 		.assumes = copy_text(arena, from->assumes),
 		.run = copy_text(arena, from->run), .fix = copy_text(arena, from->fix),
-		.reading = from->reading, .is_plausible = from->reading != READING_NONE,
+		.reading = from->reading, .spare = from->spare, .is_movable = from->is_movable,
+		.restarts = copy_text(arena, from->restarts),
+		/* a budget changes no outcome, so only `can` looks at it */
+		.is_plausible = from->reading != READING_NONE && from->reading != READING_BUDGET,
 		.is_listed = from->text != NULL,
 		.is_of_exports = !stated->is_written || l->source->is_imported,
 		.service = NO_SERVICE, .level = from->level, .need.service = NO_SERVICE, .pos = from->pos,
@@ -112,6 +117,8 @@ static void list_stated(struct loader *l, const struct stated_doubt *stated)
 	if (stated->service && service == NO_SERVICE && !is_at(l, EVENT_STOP))
 		error_at(l, UNKNOWN_WORD, stated->service_pos, "no service is named '%s'",
 		         shown(l, stated->service));
+	if (d.restarts && find_loaded_service(l, d.restarts) == NO_SERVICE && !is_at(l, EVENT_STOP))
+		error_at(l, UNKNOWN_WORD, d.pos, "no service is named '%s'", shown(l, d.restarts));
 	if (d.reading == READING_VALUE)
 		return;
 	if (d.reading == READING_NONE)

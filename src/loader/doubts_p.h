@@ -12,8 +12,8 @@ struct other_value { const char *key, *value; };
 /* A doubt that a file or an export states. */
 struct stated_doubt {
 	/*
-	 * `id`, `text` and `reading`, and if it has them `assumes`, `run`, `fix`, `machines`, `level`
-	 * and `pos`
+	 * `id`, `text` and `reading`, and if it has them `assumes`, `run`, `fix`, `machines`, `level`,
+	 * `spare`, `is_movable`, `restarts` and `pos`
 	 */
 	struct doubt doubt;
 	/* The name of the service that it is about, or NULL. READING_VALUE needs one. */

@@ -6,7 +6,7 @@
 #include "loader/loader_p.h"
 
 struct doubt_text {
-	struct scalar text, assumes, reading, level, run, fix;
+	struct scalar text, assumes, reading, level, run, fix, spare, movable, restarts;
 	domain_list machines;
 	setting_list services;
 	VEC(struct other_value) otherwise;
@@ -43,6 +43,9 @@ RECORD(doubt, "a mapping with 'text' and 'reading'", NULL,
 	{"machines", read_machines, offsetof(struct doubt_text, machines)},
 	{"level", read_setting, offsetof(struct doubt_text, level)},
 	{"services", read_service_names, offsetof(struct doubt_text, services)},
+	{"spare", read_setting, offsetof(struct doubt_text, spare)},
+	{"movable", read_setting, offsetof(struct doubt_text, movable)},
+	{"restarts", read_setting, offsetof(struct doubt_text, restarts)},
 	{"else", read_other_values, 0},
 	{"run", read_setting, offsetof(struct doubt_text, run)},
 	{"fix", read_setting, offsetof(struct doubt_text, fix)});
@@ -65,9 +68,28 @@ static const char *missing_keys(const struct doubt_text *d, enum doubt_reading r
 		return "'services' for 'assumes'";
 	if (reading == READING_LOCATION && !d->level.text)
 		return "'level', at which the location of its machines is unknown";
+	if ((reading == READING_BUDGET || d->spare.text) && !d->machines.len)
+		return "'machines', with the machine of each pod";
 	if (reading == READING_VALUE && !(d->services.len && d->otherwise.len))
 		return "'services' and 'else', the values that they have under this reading";
 	return NULL;
+}
+
+static void parse_pod_keys(struct loader *l, const struct doubt_text *d, struct doubt *ret)
+{
+	static const char *const truths[] = {"false", "true", NULL};
+	const bool counts_pods = ret->reading == READING_MORE || ret->reading == READING_BUDGET;
+
+	if (d->spare.text && !counts_pods)
+		error_at(l, UNKNOWN_WORD, d->spare.pos, "'spare' requires the reading 'more' or 'budget'");
+	else if (d->spare.text)
+		parse_number(l, d->spare, 0, UINT32_MAX - 1, &ret->spare);
+	if (d->movable.text)
+		ret->is_movable = parse_word(l, UNKNOWN_WORD, "value", d->movable, truths) > 0;
+	if (d->restarts.text && ret->reading != READING_MORE)
+		error_at(l, UNKNOWN_WORD, d->restarts.pos, "'restarts' requires the reading 'more'");
+	else
+		ret->restarts = d->restarts.text;
 }
 
 /* Adds the doubt once for each of its services. */
@@ -82,6 +104,7 @@ static void add_from_text(struct loader *l, const struct entry *entry, const str
 		.otherwise = d->otherwise.at, .notherwise = (uint32_t)d->otherwise.len, .is_written = true,
 	};
 
+	parse_pod_keys(l, d, &stated.doubt);
 	if (d->level.text)
 		stated.doubt.level = find_level(l, d->level.text, strlen(d->level.text), d->level.pos);
 	if (!d->services.len)

@@ -572,6 +572,7 @@ static void add_exported_doubt(struct loader *l, const struct imported_export *t
 	add_stated_doubt(l, &(struct stated_doubt){.doubt = {
 		.id = d->id, .text = d->text, .run = d->run, .fix = d->fix, .reading = reading,
 		.machines = machines->at, .nmachines = (uint32_t)machines->len, .pos = t->pos,
+		.spare = d->spare, .is_movable = d->is_movable,
 	}});
 }
 

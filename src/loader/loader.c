@@ -461,6 +461,7 @@ static enum load_result load_with_levels(struct source *source, const char *cons
 		report_causes(&l);
 		if (!is_at(&l, EVENT_STOP)) {
 			store_file_names(l.builder.model, source);
+			l.builder.model->is_imported = source->is_imported;
 			l.model = model_seal(&l.builder);
 			check_loads(&l);
 			read_former_names(&l);

@@ -37,7 +37,7 @@ static bool is_key_at(const char *text, const char *at, const char *end, size_t 
 struct key_facts {
 	bool version, node, pod, single_pod, list, checked_kind;
 	bool other_kind; /* than nodes, pods and lists */
-	bool unread_kind; /* that `import` doesn't read */
+	bool adds_to_pods; /* StatefulSets or budgets, which `import` reads beside pods */
 	bool node_name, replicas, id;
 };
 
@@ -52,7 +52,7 @@ static void note_kind(struct key_facts *f, const char *kind)
 
 	f->list |= !strcmp(kind, "List");
 	f->other_kind |= other;
-	f->unread_kind |= other && strcmp(kind, "StatefulSet") != 0;
+	f->adds_to_pods |= is_any_of(kind, "StatefulSet", "PodDisruptionBudget");
 	f->checked_kind |= is_operator_resource(kind, NULL) ||
 	                   is_any_of(kind, "StatefulSet", "Deployment", "DaemonSet",
 	                             "PodDisruptionBudget", "Rollout");
@@ -220,6 +220,19 @@ enum kustomize_use find_kustomize_use(const struct source *kustomization, const 
 
 /* ---- exports ---- */
 
+/* Other kinds can be those of owners and volume claims. An empty list has none at all. */
+static bool is_list_beside_pods(const struct key_facts *f)
+{
+	return f->list && (f->adds_to_pods || !f->other_kind);
+}
+
+bool adds_to_exported_pods(const struct source *source)
+{
+	const struct key_facts f = source->text ? find_facts(source) : (struct key_facts){0};
+
+	return is_list_beside_pods(&f);
+}
+
 bool has_room_to_check(const struct source *source, bool has_nodes)
 {
 	bool has_pods = false;
@@ -229,7 +242,7 @@ bool has_room_to_check(const struct source *source, bool has_nodes)
 		const struct source *file = source_file(source, i);
 		struct key_facts f = file->text ? find_facts(file) : (struct key_facts){0};
 
-		if (!f.node && !f.pod && (!f.list || f.unread_kind)) /* StatefulSets can be there, too */
+		if (!f.node && !f.pod && !is_list_beside_pods(&f))
 			return false;
 		has_nodes |= f.node;
 		has_pods |= f.pod;

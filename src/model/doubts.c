@@ -9,6 +9,7 @@ const char *const reading_names[READINGS] = {
 	[READING_VALUE] = "value",     [READING_SERVICE] = "service",
 	[READING_MANUAL] = "manual",   [READING_COPIES] = "copies",
 	[READING_SPREAD] = "spread",   [READING_STATED] = "stated",
+	[READING_BUDGET] = "budget",
 };
 
 const struct doubt *first_doubt_from(const struct model *m, uint32_t service)

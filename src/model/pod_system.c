@@ -60,6 +60,8 @@ static bool is_text(const char *text, const char *wanted)
 
 static void offer_system(struct pod_system *s, const char *name, enum member_need need)
 {
+	if (need == NEEDS_DATA || is_text(name, JETSTREAM_SYSTEM))
+		s->divided = name;
 	if (s->name && need <= s->need)
 		return;
 	s->name = name;
@@ -80,6 +82,15 @@ static void offer_name(struct pod_system *s, const char *name)
 		}
 }
 
+/* Whether a variable gives a server no other role than to vote. */
+static bool only_votes(const char *name, const char *value)
+{
+	for (size_t i = 0; i < COUNT_OF(roles); i++)
+		if (is_text(name, roles[i].name) && *roles[i].word && strstr(value, roles[i].word))
+			return !strstr(value, "broker") && !strstr(value, "data");
+	return false;
+}
+
 static void read_variable(struct pod_system *s, const char *name, const char *value)
 {
 	for (size_t i = 0; i < COUNT_OF(roles); i++)
@@ -88,6 +99,8 @@ static void read_variable(struct pod_system *s, const char *name, const char *va
 	s->has_no_data |= is_text(name, "REDIS_REPLICATION_MODE") && is_text(value, "replica");
 	s->has_no_data |= is_text(name, "ELASTICSEARCH_NODE_ROLES") && !strstr(value, "master") &&
 	                  !strstr(value, "data");
+	if (only_votes(name, value))
+		s->divided = NULL;
 	s->is_arbiter |= is_text(name, "MONGODB_REPLICA_SET_MODE") && is_text(value, "arbiter");
 }
 

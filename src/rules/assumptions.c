@@ -3,6 +3,7 @@
 
 #include "analysis/spread.h"
 #include "model/assumed_setting.h"
+#include "model/doubts.h"
 #include "rules/check_p.h"
 #include "words/phrases.h"
 #include "words/doubt_words.h"
@@ -229,7 +230,19 @@ static bool is_app(const struct service *sv)
 	       term_votes(&write->terms[0], 3) == 1;
 }
 
-/* Reports apps that need nothing, beside a service with data that nobody needs. */
+/* Returns whether an import has only guessed that a service keeps no data. */
+static bool is_guessed(const struct model *m, uint32_t service)
+{
+	DOUBTS_EACH(d, m, service)
+		if (d->reading == READING_NONE && d->assumes)
+			return true;
+	return false;
+}
+
+/*
+ * Reports apps that need nothing, beside a service with data that nobody needs. Exports have all
+ * that runs in a cluster, whether it is related or not, and no place to write `needs`.
+ */
 void evaluate_unconnected(const struct check *c)
 {
 	const struct model *m = c->m;
@@ -237,6 +250,8 @@ void evaluate_unconnected(const struct check *c)
 	struct check of = *c;
 	uint32_t data = 0;
 
+	if (m->is_imported)
+		return;
 	ARRAY_EACH(sv, m->services, m->nservices)
 		for (uint32_t i = 0; i < count_listed_needs(sv); i++)
 			needed[listed_need(sv, i)->service] = true;
@@ -246,7 +261,7 @@ void evaluate_unconnected(const struct check *c)
 	for (uint32_t s = 0; s < m->nservices && data < m->nservices; s++) {
 		const struct service *sv = &m->services[s];
 
-		if (needed[s] || count_listed_needs(sv) || sv->implied || !is_app(sv))
+		if (needed[s] || count_listed_needs(sv) || sv->implied || !is_app(sv) || is_guessed(m, s))
 			continue;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 		select_service(&of, s);

@@ -100,6 +100,12 @@ void sb_add_reading(struct strbuf *sb, const struct model *m, const struct doubt
 		sb_add_phrase(sb, NULL, "{text %s}", d->worse);
 	else if (d->reading == READING_STATE)
 		add_state_reading(sb, m, d, step);
+	else if (d->reading == READING_BUDGET)
+		sb_add(sb, "an evicted pod doesn't become ready elsewhere");
+	else if (d->restarts)
+		sb_add(sb, "it must keep running");
+	else if (d->spare)
+		sb_add(sb, "it can't spare more");
 	else if (d->reading == READING_MORE)
 		sb_add(sb, "a shard that isn't listed has no spare");
 	else if (d->reading == READING_LOCATION)

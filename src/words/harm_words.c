@@ -461,6 +461,8 @@ static const char *harm_to_unlisted(const struct doubt *d, enum shard_harm harm)
 {
 	if (d->reading == READING_MORE)
 		return "it would stop";
+	if (d->reading == READING_BUDGET)
+		return "the drain would never end";
 	return harm == HARM_HEADROOM ? "their quorum would have too little headroom" :
 	                               "they could lose their quorum";
 }

@@ -59,13 +59,15 @@ static void add_missing_spares(struct strbuf *sb, const struct maintenance_quest
 }
 
 /* Says that the step takes no last spare. Shards that have stopped have none to keep. */
-static void add_kept_spares(struct strbuf *sb, const struct maintenance_answer *a)
+static void add_kept_spares(struct strbuf *sb, const struct maintenance_question *q,
+                            const struct maintenance_answer *a)
 {
 	const struct model *m = engine_model(state_engine(a->after));
 	CLEANUP(vec_release) VEC(uint32_t) stopped = {0};
 
 	for (uint32_t shard = 0; shard < m->nshards; shard++)
-		if (state_outcome(a->after, shard)->writes == ANSWER_NO)
+		if (state_outcome(a->after, shard)->writes == ANSWER_NO &&
+		    state_outcome(q->start, shard)->writes == ANSWER_NO)
 			vec_push(&stopped, shard);
 	sb_add(sb, "No service loses its last spare");
 	if (stopped.len) {
@@ -162,6 +164,6 @@ void sb_add_what_is_left(struct strbuf *sb, const struct maintenance_question *q
 	else if (is_unused(q))
 		sb_addf(sb, "No service uses %s.", q->step->nactions == 1 ? "it" : "them");
 	else
-		add_kept_spares(sb, a);
+		add_kept_spares(sb, q, a);
 	add_next_failures(sb, engine_model(state_engine(q->start)), a);
 }

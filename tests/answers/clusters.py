@@ -87,7 +87,7 @@ def pod(n, ready=True, image="zookeeper:3.9", **metadata):
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": str(ready)}]}}
 
 
-HEALTHY.append(Reply("kubectl", "get statefulsets", items()))
+HEALTHY += [Reply("kubectl", f"get {kind}", items()) for kind in ("statefulsets", "poddisruptionbudgets")]
 NODES = Reply("kubectl", "get nodes", items(node(1), node(2), node(3)))
 KUBE = "can drain w1 --pause 1m --connect kubernetes"
 FORBIDDEN = 'Error from server (Forbidden): pods is forbidden: User "ana" cannot list resource "pods" at the cluster scope\n'

@@ -4,7 +4,7 @@
   *.jsonl           a command and its answer: see command_cases.py
   imports/*.jsonl   exports and what they become: see import_cases.py
   clusters.py       commands that read a cluster with mock tools: see mock_tools.py
-                    failing_commands.py and members.py have more of these
+                    budgets.py, failing_commands.py and members.py have more of these
   exercises.py      solutions of the exercises, cheats, and grading a class
   slides.py         the slides of each lesson, compared with `whatif`
 
@@ -21,6 +21,7 @@ import textwrap
 from concurrent.futures import ThreadPoolExecutor
 
 sys.dont_write_bytecode = True
+import budgets
 import command_cases
 import exercises
 import failing_commands
@@ -35,6 +36,7 @@ TALLY = os.path.join(HERE, "../tools/tally")
 
 
 def all_cases():
+    assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + exercises.CASES + slides.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):

@@ -283,8 +283,21 @@ static bool has_doubted_machine(const struct state *s, place_id p, const struct 
 	return false;
 }
 
+uint32_t count_taken_pods(const struct state *before, const struct step *step,
+                          const struct doubt *d)
+{
+	const struct model *m = engine_model(state_engine(before));
+	uint32_t n = 0;
+
+	ARRAY_EACH(machine, d->machines, d->nmachines)
+		n += !state_gone(before, *machine) && step_takes_machine(m, step, *machine);
+	return n;
+}
+
 bool step_takes_doubted(const struct state *before, const struct step *step, const struct doubt *d)
 {
+	if (d->spare)
+		return count_taken_pods(before, step, d) > d->spare;
 	ARRAY_EACH(a, step->actions, step->nactions)
 		if (takes_down(a) && has_doubted_machine(before, a->place, d))
 			return true;

@@ -9,6 +9,7 @@
 #include "analysis/maintenance.h"
 #include "analysis/maintenance/maintenance_p.h"
 #include "analysis/needs.h"
+#include "analysis/readings.h"
 #include "analysis/survive.h"
 #include "base/mem.h"
 #include "engine/evaluate.h"
@@ -240,6 +241,22 @@ static int compare_harm(const void *a, const void *b)
 	return (x->shard > y->shard) - (x->shard < y->shard);
 }
 
+bool only_restarts(const struct maintenance *x, const struct step *step, uint32_t shard)
+{
+	const struct service *sv = &x->m->services[model_service_of(x->m, shard)];
+
+	if (shard_size(x->m, shard) != 1 || sv->nneeds)
+		return false;
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (a->verb != VERB_DRAIN)
+			return false;
+	DOUBTS_EACH(d, x->m, NO_SERVICE)
+		if (d->restarts && !strcmp(d->restarts, str_text(x->m->strings, sv->name)) &&
+		    count_taken_pods(x->settled, step, d))
+			return true;
+	return false;
+}
+
 void list_harmed_shards(struct maintenance *x, const struct step *step, const struct state *after,
                         uint32_t shard, bool first_only, harmed_list *ret)
 {
@@ -250,7 +267,7 @@ void list_harmed_shards(struct maintenance *x, const struct step *step, const st
 	for (size_t i = 0; i < n && !(first_only && ret->len); i++) {
 		enum shard_harm harm = harm_to(x, after, candidates[i]);
 
-		if (harm)
+		if (harm && !only_restarts(x, step, candidates[i]))
 			vec_push(ret, (struct harmed_shard){candidates[i], harm});
 	}
 	ARRAY_EACH(a, step->actions, x->q->headroom ? step->nactions : 0)

@@ -95,6 +95,8 @@ static void list_next_victims(const struct maintenance *x, struct maintenance_an
 		const struct outcome was = *state_outcome(ret->after, shard);
 		const struct outcome is = *state_outcome(then, shard);
 
+		if (only_restarts(x, x->q->step, shard))
+			continue;
 		if (is_worst_of(&ret->next.impact, shard_harm_between(ret->after, then, shard, pause), &was,
 		                &is))
 			vec_push(&ret->next_victims, shard);
@@ -144,6 +146,16 @@ static void find_what_to_do_first(struct maintenance *x, struct maintenance_answ
 		find_first_moves(x, ret);
 }
 
+static void find_deciding_doubts(const struct maintenance *x, struct maintenance_answer *ret)
+{
+	const struct doubted_harm none = {.shard = NO_SHARD, .overloaded = NO_DOMAIN};
+
+	doubt_check_explain(x->doubts, x->q->step, &ret->doubts);
+	VEC_EACH(budget, &ret->may_block)
+		vec_push(&ret->doubts,
+		         (struct deciding_doubt){.doubt = budget->doubt, .harm = none, .alone = true});
+}
+
 void maintenance_check(const struct maintenance_question *q, struct maintenance_answer *ret)
 {
 	const struct doubt_rules rules = {
@@ -159,11 +171,12 @@ void maintenance_check(const struct maintenance_question *q, struct maintenance_
 	list_harmed_shards(&x, q->step, ret->after, NO_SHARD, false, &ret->harmed);
 	find_loads(&x, ret);
 	const bool harms = ret->harmed.len || ret->overloaded != NO_DOMAIN;
+	find_budgets(&x, ret);
 	if (harms)
 		find_what_to_do_first(&x, ret);
-	else
-		doubt_check_explain(x.doubts, q->step, &ret->doubts);
-	ret->allowed = !harms && !ret->doubts.len;
+	else if (!ret->blocking.len)
+		find_deciding_doubts(&x, ret);
+	ret->allowed = !harms && !ret->blocking.len && !ret->doubts.len;
 	if (ret->allowed) {
 		describe_risk(&x, ret);
 	} else {
@@ -181,5 +194,5 @@ void maintenance_release(struct maintenance_answer *a)
 	data_risk_release(&a->risk);
 	free_all(a->machines, a->harmed.at, a->handovers.at, a->returns.at, a->moves.at, a->instead.at,
 	         a->part.at, a->limits, a->doubts.at, a->no_spare.at, a->next_victims.at,
-	         a->incomplete.at);
+	         a->incomplete.at, a->blocking.at, a->may_block.at, a->slowing.at);
 }

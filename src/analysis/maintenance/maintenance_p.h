@@ -62,6 +62,8 @@ bool is_machine_overloaded(const struct maintenance *x, const struct step *step,
 bool overloads_machine(struct maintenance *x, domain_id d);
 /* Returns whether the step harms no shard. The state doesn't change. */
 bool harms_nothing(struct maintenance *x, struct state *s, const struct step *step);
+/* Returns whether a step drains the only pod of a shard, and a doubt decides whether it may. */
+bool only_restarts(const struct maintenance *x, const struct step *step, uint32_t shard);
 
 /* ---- first_steps.c ---- */
 
@@ -89,5 +91,12 @@ void find_first_moves(struct maintenance *x, struct maintenance_answer *ret);
 void find_other_domains(struct maintenance *x, struct maintenance_answer *ret);
 /* Finds as many domains of the step as can be taken down together, in their order. */
 void find_largest_part(struct maintenance *x, struct maintenance_answer *ret);
+
+/* ---- budgets.c ---- */
+
+/* Returns whether a step evicts more pods than some disruption budget permits at once. */
+bool exceeds_budget(const struct model *m, const struct step *step);
+/* Sets `blocking`, `may_block` and `slowing` of the answer. */
+void find_budgets(const struct maintenance *x, struct maintenance_answer *ret);
 
 #endif

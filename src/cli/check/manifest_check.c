@@ -312,16 +312,14 @@ static const char *describe_missing_pods(struct exported_room *r, const struct m
 	return NULL;
 }
 
-const struct room_report *check_exported_room(struct exported_room *r, const struct invocation *in,
-                                              const struct source *source, const struct model *m,
-                                              struct work_limit *work_limit,
-                                              struct diag_list *diags)
+const struct room_report *find_exported_room(struct exported_room *r, const struct invocation *in,
+                                             const struct source *source, const struct model *m,
+                                             struct work_limit *work_limit)
 {
 	bool ok = true;
 
 	/* the room is only known for the state in the export */
-	if (!in->command->checks_room || in->set.after ||
-	    !has_room_to_check(source, is_file_of_nodes(in->set.nodes)) ||
+	if (in->set.after || !has_room_to_check(source, is_file_of_nodes(in->set.nodes)) ||
 	    (in->set.nodes && manifest_nodes_read(&r->nodes, in, NULL) != EXIT_OK))
 		return NULL;
 	r->pods = manifests_new(r->nodes.cluster, &(struct manifest_options){
@@ -333,8 +331,20 @@ const struct room_report *check_exported_room(struct exported_room *r, const str
 	if (!ok) /* the import has reported why */
 		return NULL;
 	manifests_check(r->pods);
-	diag_append(diags, &r->diags, 0);
 	return manifests_room(r->pods, 0);
+}
+
+const struct room_report *check_exported_room(struct exported_room *r, const struct invocation *in,
+                                              const struct source *source, const struct model *m,
+                                              struct work_limit *work_limit,
+                                              struct diag_list *diags)
+{
+	const struct room_report *report =
+		in->command->checks_room ? find_exported_room(r, in, source, m, work_limit) : NULL;
+
+	if (report)
+		diag_append(diags, &r->diags, 0);
+	return report;
 }
 
 void exported_room_release(struct exported_room *r)

@@ -53,10 +53,11 @@ struct exported_room {
 	struct manifest_nodes nodes; /* of --nodes, if the exports have none */
 	struct diag_list diags;
 };
-/*
- * Checks the room, and adds the findings to `diags`. They stay valid until `r` is released. Returns
- * NULL if the source wasn't made from such exports.
- */
+/* Valid until `r` is released. Returns NULL if the source wasn't made from such exports. */
+const struct room_report *find_exported_room(struct exported_room *r, const struct invocation *in,
+                                             const struct source *source, const struct model *m,
+                                             struct work_limit *work_limit);
+/* The same for commands that check the room. Adds the findings to `diags`. */
 const struct room_report *check_exported_room(struct exported_room *r, const struct invocation *in,
                                               const struct source *source, const struct model *m,
                                               struct work_limit *work_limit,

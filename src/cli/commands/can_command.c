@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "analysis/maintenance.h"
+#include "cli/check/manifest_check_p.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
@@ -89,9 +90,43 @@ static int read_step(const struct invocation *in, struct command_input *s, struc
 static bool is_output_incomplete(const struct maintenance_answer *a)
 {
 	VEC_EACH(deciding, &a->doubts)
-		if (deciding->doubt->is_listed && deciding->doubt->is_of_exports)
+		if (deciding->doubt->is_listed && deciding->doubt->is_of_exports &&
+		    deciding->doubt->reading != READING_BUDGET)
 			return true;
 	return false;
+}
+
+struct asked_cluster { const struct invocation *in; const struct command_input *input; };
+
+static bool is_domain_named(const struct model *m, domain_id d, const char *name)
+{
+	return name && !strcmp(str_text(m->strings, m->domains[d].name), name);
+}
+
+/* The room is known for a single node or zone, if the exports are those of nodes and pods. */
+static bool has_room_for_evicted(const struct maintenance_question *q)
+{
+	const struct asked_cluster *asked = q->context;
+	const struct model *m = asked->input->model;
+	const place_id place = q->step->actions[0].place;
+	CLEANUP(exported_room_release) struct exported_room room = {0};
+	bool has_room = false;
+
+	if (q->step->nactions > 1 || place >= m->ndomains)
+		return false;
+	const struct room_report *report =
+		find_exported_room(&room, asked->in, &asked->input->source, m, q->work_limit);
+
+	if (!report)
+		return false;
+	ARRAY_EACH(a, report->all, report->n) {
+		if (!is_domain_named(m, place, a->domain))
+			continue;
+		if (a->room != ROOM_YES)
+			return false;
+		has_room = true;
+	}
+	return has_room;
 }
 
 static int answer(const struct invocation *in, struct command_input *s)
@@ -100,7 +135,8 @@ static int answer(const struct invocation *in, struct command_input *s)
 	struct maintenance_question q = {
 		.start = s->state, .step = &step, .work_limit = &s->task->work_limit,
 		.pause = in->set.pause.text ? in->set.pause.value : DURATION_NONE,
-		.headroom = (uint32_t)in->set.headroom,
+		.headroom = (uint32_t)in->set.headroom, .has_room = has_room_for_evicted,
+		.context = &(struct asked_cluster){.in = in, .input = s},
 	};
 	CLEANUP(maintenance_release) struct maintenance_answer a = {0};
 	int status = read_step(in, s, &step);

@@ -121,7 +121,7 @@ static bool rename_doubt(struct renaming *r, struct doubt *d, uint32_t number)
 		return false;
 	d->id = arena_printf(&r->to->arena, "doubt-%u", number);
 	d->text = d->text ? "something about the cluster is unknown" : NULL;
-	d->worse = NULL;
+	d->worse = d->restarts = NULL;
 	leave_out_own(r, &d->assumes);
 	leave_out_own(r, &d->run);
 	leave_out_own(r, &d->fix);

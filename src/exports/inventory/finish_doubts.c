@@ -84,7 +84,7 @@ static void finish_machines(struct inventory *inv, struct found_doubt *d)
 		add_machines_of_kind(inv, d);
 	vec_sort_with(&d->machines, compare_domains, inv);
 	VEC_EACH(i, &d->machines)
-		if (!kept || compare_domains(i, &d->machines.at[kept - 1], inv))
+		if (!kept || d->spare || compare_domains(i, &d->machines.at[kept - 1], inv))
 			d->machines.at[kept++] = *i;
 	d->machines.len = kept;
 }
@@ -104,6 +104,8 @@ static void finish_doubted_services(const struct inventory *inv, struct found_do
 			vec_push(&d->services, *service);
 	if (!d->services.len) /* they aren't imported */
 		d->n = 0;
+	else if (d->restarts)
+		d->restarts = inv->services.at[*d->services.at].name;
 	if (d->form->reading == READING_MORE)
 		vec_clear(&d->services);
 }

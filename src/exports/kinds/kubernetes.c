@@ -3,7 +3,7 @@
  *
  * Other exports refer to pods and nodes by different names and addresses, so all of them are
  * recorded. A workload that keeps data, such as a StatefulSet, becomes a service: see
- * kubernetes_workloads.c. Its system can only be guessed from its image.
+ * kubernetes_workloads.c. Its system can only be guessed from its containers.
  */
 #include <string.h>
 
@@ -19,9 +19,9 @@ struct kube_object {
 	struct slice where;
 	struct slice kind, name, space;
 	struct slice owner_kind, owner;
-	struct slice on_node, image, phase, ready, restarts, provider;
+	struct slice on_node, phase, ready, restarts, provider;
 	struct slice hostname, host_address, pod_address;
-	struct slice labels; /* their position, to be read later */
+	struct slice labels, containers; /* their positions, to be read later */
 	slice_list addresses, pod_addresses, host_paths, claims;
 	struct slice first_ordinal, replicas; /* of a StatefulSet: its first number, and how many */
 	uint64_t ready_replicas;
@@ -29,7 +29,7 @@ struct kube_object {
 	struct slice role, spilo_role; /* labels that Patroni sets */
 	bool on_host_network;
 	bool is_evicted;      /* it is about to be deleted */
-	bool has_sentinel;    /* in any of its containers */
+	struct kube_system system; /* only of pods that can be members */
 };
 
 /* ---- names ---- */
@@ -106,23 +106,6 @@ static bool has_data_on_host(const struct kube_object *o)
 	return has;
 }
 
-/* Returns "zookeeper" for "registry.example.net:5000/team/zookeeper:3.9.1@sha256:…". */
-static struct slice short_image_name(struct slice image)
-{
-	return slice_before(slice_before(slice_after_last(image, '/'), ":"), "@");
-}
-
-/* Returns the name that a pod has below `images` or `placing`, if its system is known. */
-static const char *image_name(const struct kube_object *o)
-{
-	struct slice name = short_image_name(o->image);
-
-	if (o->has_sentinel)
-		return "redis-sentinel";
-	/* "spilo-16" has the version of PostgreSQL */
-	return slice_begins(name, "spilo-") ? "spilo" : inv_copy_text(o->r, name);
-}
-
 /* A pod stays Ready while it shuts down. One that has not started can lack the condition. */
 static enum seen_state state_of_pod(const struct kube_object *o)
 {
@@ -150,49 +133,62 @@ static uint32_t ordinal_of(const struct kube_object *o)
 	return (uint32_t)number;
 }
 
-/* Sets the system of a workload by the image of a pod, and returns what is known about it. */
-static enum workload_data choose_pod_system(const struct kube_object *o, const char *image,
-                                            struct found_service *s)
+static bool has_volumes(const struct kube_object *o)
 {
-	const char *system = kind_subtext(o->r, "images", image),
-	           *placing = kind_subtext(o->r, "placing", image);
+	return o->claims.len || has_data_on_host(o);
+}
 
-	if (system) {
-		s->system = system;
-		return DATA_OF_SYSTEM;
-	}
-	if (placing) {
-		s->comment = arena_printf(&o->r->inv->arena,
-		                          "has many shards: 'faultline import --how %s' shows how to import them",
-		                          placing);
-		return DATA_IN_SHARDS;
-	}
-	s->comment = "not known from its image: set the system";
-	return o->claims.len || has_data_on_host(o) ? DATA_ON_VOLUMES : DATA_IN_MEMORY;
+/* Returns whether a pod belongs to a resource of an operator, such as StrimziPodSet or Workflow. */
+static bool has_operator(const struct kube_object *o)
+{
+	return o->owner_kind.len &&
+	       !slice_is_any(o->owner_kind,
+	                     "StatefulSet|ReplicaSet|ReplicationController|DaemonSet|Job|Node|CloneSet");
+}
+
+static bool has_known_system(const struct kube_object *o)
+{
+	return o->system.members || o->system.divided;
+}
+
+/* Adds a pod that is on a node to those that budgets can select. Returns its number. */
+static uint32_t add_pod_for_budgets(const struct kube_object *o, uint32_t node)
+{
+	const struct slice labels =
+		o->labels.at ? slice_between(o->labels.at, o->r->json->end) : o->labels;
+
+	return kube_note_pod(o->r, (struct kube_pod){
+		.name = o->name, .space = o->space, .labels = labels, .node = node,
+		.is_healthy = state_of_pod(o) != SEEN_DOWN,
+		.asks_budget = !slice_is_any(o->owner_kind, "DaemonSet|Node") && !o->deleted.len &&
+		               !slice_is_any(o->phase, "Pending|Succeeded|Failed"),
+		.is_movable = o->owner_kind.len && !has_volumes(o),
+	});
 }
 
 /*
  * Adds a pod as a member of its workload, and returns the service. `workload` is empty for
  * etcd of a control plane.
  */
-static uint32_t add_pod_as_member(const struct kube_object *o, struct slice workload, uint32_t node)
+static uint32_t add_pod_as_member(const struct kube_object *o, struct slice workload, uint32_t node,
+                                  uint32_t pod)
 {
+	static const struct kube_system etcd = {.members = "etcd", .explains_data = true};
 	struct reader *r = o->r;
-	struct slice etcd = slice_of("etcd");
-	const char *image = workload.len ? image_name(o) : etcd.at;
-	struct slice name = kube_workload_name(r, workload.len ? workload : etcd, o->space);
-	uint32_t service = inv_service(r, name, o->where);
+	const struct kube_system *system = workload.len ? &o->system : &etcd;
+	struct slice name =
+		kube_workload_name(r, workload.len ? workload : slice_of("etcd"), o->space, system);
 	const struct kube_member member = {
-		.service = service, .node = node, .name = o->name, .where = o->where, .set = o->owner,
-		.ordinal = ordinal_of(o), .state = state_of_pod(o),
+		.service = inv_service(r, name, o->where), .node = node, .name = o->name, .where = o->where,
+		.set = o->owner, .ordinal = ordinal_of(o), .state = state_of_pod(o), .pod = pod,
 		.has_status = o->phase.len || o->ready.len, .is_scheduled = o->on_node.len > 0,
-		.leads = is_labeled_as_leader(o),
-		.data = choose_pod_system(o, image, &r->inv->services.at[service]), .image = image,
+		.leads = is_labeled_as_leader(o), .system = *system,
+		.is_stateless = !has_volumes(o) && !has_operator(o) && !slice_is(o->owner_kind, "StatefulSet"),
 		.has_data_on_host = has_data_on_host(o),
 	};
 
 	kube_add_member(r, &member, &o->claims);
-	return service;
+	return member.service;
 }
 
 /* A pod on the host network has the addresses of its node, which don't identify it. */
@@ -223,21 +219,6 @@ static void finish_pods(struct reader *r)
 		withdraw_note(r, unowned);
 }
 
-/* Returns whether a pod belongs to a resource of an operator, such as StrimziPodSet or Workflow. */
-static bool has_operator(const struct kube_object *o)
-{
-	return o->owner_kind.len &&
-	       !slice_is_any(o->owner_kind,
-	                     "StatefulSet|ReplicaSet|ReplicationController|DaemonSet|Job|Node|CloneSet");
-}
-
-static bool has_known_image(const struct kube_object *o)
-{
-	const char *image = image_name(o);
-
-	return kind_subtext(o->r, "images", image) || kind_subtext(o->r, "placing", image);
-}
-
 /* Returns whether a pod is a replica of a workload that is imported. */
 static bool is_in_set(const struct kube_object *o)
 {
@@ -253,7 +234,7 @@ static bool is_in_set(const struct kube_object *o)
 	if (!slice_is_any(o->restarts, "Never|OnFailure"))
 		return true;
 	/* it is a task, as of a Job, unless it has data: some operators restart members themselves */
-	return has_data_on_host(o) || has_known_image(o);
+	return has_data_on_host(o) || has_known_system(o);
 }
 
 /* Returns whether a pod that has ended is still a member. Others are done, or were replaced. */
@@ -284,7 +265,7 @@ static void add_pod(const struct kube_object *o)
 
 	kube_note_namespace(o->r, o->space);
 	if (slice_is_any(o->phase, "Succeeded|Failed") && !(wanted && comes_back(o))) {
-		if (wanted && has_operator(o) && slice_is(o->phase, "Failed") && has_known_image(o))
+		if (wanted && has_operator(o) && slice_is(o->phase, "Failed") && has_known_system(o))
 			count_note(o->r, o->where, NOTE_SKIPPED,
 			           "[pod of an operator has|pods of operators have] failed, and [is|are] skipped: members that the system still counts need its own export");
 		return;
@@ -302,58 +283,16 @@ static void add_pod(const struct kube_object *o)
 	const char *dash = find_last_byte(o->owner.at, '-', o->owner.len);
 	struct slice workload = slice_is(o->owner_kind, "ReplicaSet") && dash ?
 	                        slice_between(o->owner.at, dash) : o->owner.len ? o->owner : o->name;
+	uint32_t pod = o->on_node.len ? add_pod_for_budgets(o, node) : NOTHING;
+
 	if (wanted)
-		service = add_pod_as_member(o, in_set ? workload : (struct slice){0}, node);
+		service = add_pod_as_member(o, in_set ? workload : (struct slice){0}, node, pod);
 	else
 		count_note(o->r, o->where, NOTE_SKIPPED, other);
 	add_pod_names(o, inv_pod(o->r, node, service));
 }
 
 /* ---- objects ---- */
-
-/* Sentinel has an image of its own, or is a program in that of Redis. */
-static bool runs_sentinel(struct slice name, struct slice image, const slice_list *words)
-{
-	bool runs = slice_is(name, "sentinel");
-
-	if (slice_is_any(image, "redis-sentinel|valkey-sentinel"))
-		return true;
-	VEC_EACH(word, words)
-		runs |= slice_find(*word, "--sentinel") ||
-		        slice_find(*word, "redis-sentinel /") || slice_find(*word, "valkey-sentinel /") ||
-		        (word == words->at &&
-		         slice_is_any(slice_after_last(*word, '/'), "redis-sentinel|valkey-sentinel"));
-	return runs && slice_is_any(image, "redis|valkey");
-}
-
-/*
- * Uses the image of the first container, because others are usually sidecars. Only the proxies of
- * service meshes come first, so that they start first.
- */
-static void read_container(struct jr *j, void *target)
-{
-	struct kube_object *o = target;
-	struct slice name = {0}, image = {0};
-	CLEANUP(vec_release) slice_list command = {0}, arguments = {0};
-
-	jr_read(j, NULL, {"args[]", .texts = &arguments}, {"command[]", .texts = &command},
-	        {"image", .text = &image}, {"name", .text = &name});
-	VEC_EACH(argument, &arguments)
-		vec_push(&command, *argument);
-	o->has_sentinel |= runs_sentinel(name, short_image_name(image), &command);
-	if (!o->image.len ||
-	    slice_is_any(short_image_name(o->image), "proxyv2|proxy|envoy|consul-dataplane|kuma-dp"))
-		o->image = image;
-}
-
-static void read_containers(struct jr *j, void *target)
-{
-	struct kube_object *o = target;
-
-	if (!o->kind.len)
-		o->kind = slice_of("Pod"); /* items of a PodList have no 'kind' */
-	jr_each(j, read_container, o);
-}
 
 static void read_condition(struct jr *j, void *target)
 {
@@ -376,8 +315,10 @@ static void read_role_labels(struct kube_object *o)
 
 static void add_stateful_set(const struct kube_object *o)
 {
+	const struct kube_system system = kube_read_system(o->r, o->containers, &o->claims);
 	struct kube_set set = {
 		.name = o->name, .space = o->space, .where = o->where, .ready = o->ready_replicas,
+		.service = kube_workload_name(o->r, o->name, o->space, &system),
 	};
 
 	slice_uint(o->first_ordinal, &set.first);
@@ -397,7 +338,8 @@ static void read_object(struct jr *j, void *target)
 	        {"spec.nodeName", .text = &o.on_node}, {"spec.hostname", .text = &o.hostname},
 	        {"spec.hostNetwork", .flag = &o.on_host_network},
 	        {"spec.restartPolicy", .text = &o.restarts},
-	        {"spec.providerID", .text = &o.provider}, {"spec.containers", .call = read_containers},
+	        {"spec.providerID", .text = &o.provider}, {"spec.containers", .place = &o.containers},
+	        {"spec.template.spec.containers", .place = &o.containers},
 	        {"spec.volumes[].persistentVolumeClaim.claimName", .texts = &o.claims},
 	        {"spec.volumes[].hostPath.path", .texts = &o.host_paths},
 	        {"spec.replicas", .text = &o.replicas}, {"spec.ordinals.start", .text = &o.first_ordinal},
@@ -408,12 +350,19 @@ static void read_object(struct jr *j, void *target)
 	        {"status.addresses[].address", .texts = &o.addresses},
 	        {"status.conditions[]", .call = read_condition});
 	read_role_labels(&o);
+	if (!o.kind.len && o.containers.at)
+		o.kind = slice_of("Pod"); /* items of a PodList have no 'kind' */
+	/* the containers are most of an export, and those of other pods don't matter */
+	if (slice_is(o.kind, "Pod") && (is_in_set(&o) || has_operator(&o)))
+		o.system = kube_read_system(o.r, o.containers, &o.claims);
 	if (!o.name.len)
 		jr_fail(j, o.where, "an object without 'metadata.name'");
 	else if (slice_is(o.kind, "Pod"))
 		add_pod(&o);
 	else if (slice_is(o.kind, "StatefulSet"))
 		add_stateful_set(&o);
+	else if (slice_is(o.kind, "PodDisruptionBudget"))
+		kube_add_budget(o.r, o.where);
 	else if (!o.kind.len || slice_is(o.kind, "Node"))
 		add_kube_node(&o);
 	free_all(o.addresses.at, o.pod_addresses.at, o.host_paths.at, o.claims.at);

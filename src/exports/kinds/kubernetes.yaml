@@ -19,45 +19,26 @@ labels:
 per: workload
 up: "true|ready"
 down: "false|unknown|notready"
-images:
-  etcd: etcd
-  zookeeper: zookeeper
-  cp-zookeeper: zookeeper
-  clickhouse-keeper: clickhouse-keeper
-  consul: consul
-  consul-enterprise: consul
-  vault: vault
-  vault-enterprise: vault
-  openbao: vault
-  mongo: mongodb
-  mongodb: mongodb
-  mongodb-community-server: mongodb
-  mongodb-enterprise-server: mongodb
-  percona-server-mongodb: mongodb
-  mariadb-galera: galera
-  percona-xtradb-cluster: galera
-  pd: pd
-  redis-sentinel: redis-sentinels
-  valkey-sentinel: redis-sentinels
-  patroni: postgres-patroni
-  spilo: postgres-patroni
+# By the systems of model/pod_system.c. `voters`: the system of its quorum, if that is another one.
+voters:
+  elasticsearch: raft
+  opensearch: raft
 without_leader:
-  patroni: multi-master
-  spilo: multi-master
+  postgres-patroni: multi-master
 placing:
   kafka: kafka
-  cp-kafka: kafka
-  cp-server: kafka
+  redpanda: kafka
   cassandra: cassandra
-  scylla: cassandra
+  scylladb: cassandra
   elasticsearch: elasticsearch
   opensearch: elasticsearch
-  cockroach: cockroachdb
+  cockroachdb: cockroachdb
   tikv: tikv
   minio: minio
+  nats-jetstream: nats
   redis-cluster: redis
   valkey-cluster: redis
-  rabbitmq: rabbitmq
+  rabbitmq-quorum: rabbitmq
 shapes:
   objects: kubectl get
   object: kubectl get
@@ -73,13 +54,15 @@ address:
   kubectl: "--server=https://HOST:6443"
 optional:
   statefulsets.json: "yes"
+  budgets.json: "yes"
 how: |
   kubectl get nodes -o json > nodes.json
   kubectl get pods -A -o json > pods.json
   kubectl get statefulsets -A -o json > statefulsets.json
-  faultline import nodes.json pods.json statefulsets.json -o cluster.yaml
+  kubectl get poddisruptionbudgets -A -o json > budgets.json
+  faultline import nodes.json pods.json statefulsets.json budgets.json -o cluster.yaml
 
-  statefulsets.json adds pods that should exist, but don't.
+  statefulsets.json adds pods that should exist, but don't. budgets.json shows which drains Kubernetes holds up.
   Pods don't show where data is. For a system that runs in pods, add nodes and pods to its own output:
     faultline import topics.txt brokers.txt --topology nodes.json --topology pods.json -o cluster.yaml
   '-o yaml' also works, and so do the tables of

@@ -5,15 +5,20 @@
 #ifndef EXPORTS_KINDS_KUBERNETES_P_H
 #define EXPORTS_KINDS_KUBERNETES_P_H
 
+#include "exports/kinds/kubernetes_budgets_p.h"
 #include "exports/reader_p.h"
 
-/* What a pod shows about the data of its workload, from the least to the most. */
-enum workload_data {
-	DATA_IN_MEMORY,  /* an unknown system without volumes */
-	DATA_ON_VOLUMES, /* an unknown system with volumes */
-	DATA_IN_SHARDS,  /* a system whose own export has the copies */
-	DATA_OF_SYSTEM,  /* a system that has each pod as a member */
+/* What the containers of a pod show. */
+struct kube_system {
+	const char *members; /* a system that has each pod as a member, or NULL */
+	const char *divided; /* a system that divides its data among the pods, or NULL */
+	bool explains_data;  /* the rules of `members` cover all that the pod keeps */
+	bool is_arbiter, has_no_data;
 };
+
+/* `containers` is the position of their list in the JSON that `r` reads. */
+struct kube_system kube_read_system(const struct reader *r, struct slice containers,
+                                    const slice_list *claims);
 
 /* A pod of a workload that is imported. */
 struct kube_member {
@@ -22,19 +27,22 @@ struct kube_member {
 	struct slice set;      /* the name of its owner */
 	uint32_t ordinal;      /* its number in a StatefulSet, or NOTHING */
 	enum seen_state state; /* SEEN_UP: it is ready */
-	enum workload_data data;
-	const char *image;
+	uint32_t pod;          /* from kube_add_pod(), or NOTHING */
+	struct kube_system system;
+	bool is_stateless;     /* its owner, such as a Deployment, shows that it keeps no data */
 	bool has_status, is_scheduled, leads, has_data_on_host;
 };
 
 struct kube_set {
 	struct slice name, space, where;
+	struct slice service;     /* the name of the one that has its pods */
 	uint64_t first, replicas; /* the numbers of its pods */
 	uint64_t ready;
 };
 
-/* Returns the name of the service for a workload: "zk.shop". */
-struct slice kube_workload_name(struct reader *r, struct slice workload, struct slice space);
+/* Returns the name of the service for a workload: "zk.shop". Arbiters are in that of their set. */
+struct slice kube_workload_name(struct reader *r, struct slice workload, struct slice space,
+                                const struct kube_system *system);
 /* `ready` is the status of the condition Ready, or the word in the table of nodes. */
 void kube_set_node_state(struct reader *r, uint32_t node, struct slice ready, struct slice where);
 /* Call it for each pod, also for those that are skipped. */
@@ -42,6 +50,10 @@ void kube_note_namespace(struct reader *r, struct slice space);
 /* These copy their arguments. `claims` are the names of the pod's persistent volume claims. */
 void kube_add_member(struct reader *r, const struct kube_member *m, const slice_list *claims);
 void kube_add_set(struct reader *r, const struct kube_set *set);
+/* Returns the number of the pod, or NOTHING if only locations are read. */
+uint32_t kube_note_pod(struct reader *r, struct kube_pod pod);
+/* `where` is the position of a PodDisruptionBudget in the JSON that `r` reads. */
+void kube_add_budget(struct reader *r, struct slice where);
 void kube_release(void *memory);
 
 #endif

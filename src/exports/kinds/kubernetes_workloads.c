@@ -6,11 +6,13 @@
 #include <string.h>
 
 #include "base/sort.h"
+#include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds/kubernetes_p.h"
 
 #define PODS_COMMAND "kubectl get pods -A -o json"
 #define SETS_COMMAND "kubectl get statefulsets -A -o json"
+#define BUDGETS_COMMAND "kubectl get poddisruptionbudgets -A -o json"
 #define MAX_MISSING_PODS 64u /* of one set; more are only counted */
 
 struct listed_pod {
@@ -27,6 +29,7 @@ struct kubernetes {
 	VEC(struct stateful_set) sets;
 	struct table set_index;      /* by the name of the service */
 	struct table shard_index;    /* by service */
+	struct kube_budgets budgets;
 	VEC(uint32_t) ready_nodes;
 	bool has_nodes;              /* some export has the states of nodes */
 	struct reader *reader;       /* a copy of the last one, which lives as long as the inventory */
@@ -42,8 +45,9 @@ struct pod_set {
 	const struct listed_pod *pods;
 	size_t n;
 	uint32_t service, shard;
-	enum workload_data data;
-	const char *image;
+	struct kube_system system;
+	bool is_stateless;
+	uint32_t missing; /* pods that its StatefulSets should have, and don't */
 };
 
 /* ---- what readers add ---- */
@@ -70,12 +74,18 @@ void kube_release(void *memory)
 	struct kubernetes *all = memory;
 
 	free_all(all->members.at, all->sets.at, all->ready_nodes.at);
+	kube_budgets_release(&all->budgets);
 	table_release(&all->set_index);
 	table_release(&all->shard_index);
 }
 
-struct slice kube_workload_name(struct reader *r, struct slice workload, struct slice space)
+struct slice kube_workload_name(struct reader *r, struct slice workload, struct slice space,
+                                const struct kube_system *system)
 {
+	const char *dash = find_last_byte(workload.at, '-', workload.len);
+
+	if (system->is_arbiter && dash) /* "db-arbiter" belongs to "db" */
+		workload = slice_between(workload.at, dash);
 	return inv_printf(r, "%.*s.%.*s", SLICE_ARGS(workload), SLICE_ARGS(space));
 }
 
@@ -128,9 +138,19 @@ void kube_add_set(struct reader *r, const struct kube_set *set)
 
 	if (r->topology)
 		return;
-	table_add(&all->set_index, slice_hash(kube_workload_name(r, set->name, set->space)),
-	          (uint32_t)all->sets.len);
+	table_add(&all->set_index, slice_hash(set->service), (uint32_t)all->sets.len);
 	vec_push(&all->sets, (struct stateful_set){.set = *set, .r = lasting_reader(r)});
+}
+
+uint32_t kube_note_pod(struct reader *r, struct kube_pod pod)
+{
+	return r->topology ? NOTHING : kube_add_pod(&kubernetes_data(r)->budgets, pod);
+}
+
+void kube_add_budget(struct reader *r, struct slice where)
+{
+	if (!r->topology)
+		kube_read_budget(&kubernetes_data(r)->budgets, lasting_reader(r), r->json, where);
 }
 
 /* ---- nodes ---- */
@@ -139,7 +159,7 @@ void kube_add_set(struct reader *r, const struct kube_set *set)
 static bool is_unclear(const struct listed_pod *m)
 {
 	return m->pod.state == SEEN_NOTHING && m->pod.has_status && m->pod.is_scheduled &&
-	       m->pod.data == DATA_OF_SYSTEM;
+	       m->pod.system.members;
 }
 
 /*
@@ -169,25 +189,21 @@ static void set_node_states(struct reader *r, struct kubernetes *all)
 
 /* ---- pods that are missing ---- */
 
-static struct stateful_set *find_set(const struct pod_set *w)
-{
-	struct slice name = slice_of(w->r->inv->services.at[w->service].name);
-
-	TABLE_EACH(at, &w->all->set_index, slice_hash(name)) {
-		struct stateful_set *s = &w->all->sets.at[table_value(&w->all->set_index, at)];
-
-		if (slice_equal(name, kube_workload_name(w->r, s->set.name, s->set.space)))
-			return s;
-	}
-	return NULL;
-}
-
-static bool has_ordinal(const struct pod_set *w, uint64_t ordinal)
+static bool has_ordinal(const struct pod_set *w, struct slice set, uint64_t ordinal)
 {
 	ARRAY_EACH(m, w->pods, w->n)
-		if (m->pod.ordinal == ordinal)
+		if (m->pod.ordinal == ordinal && slice_equal(m->pod.set, set))
 			return true;
 	return false;
+}
+
+static size_t count_pods_of(const struct pod_set *w, struct slice set)
+{
+	size_t n = 0;
+
+	ARRAY_EACH(m, w->pods, w->n)
+		n += slice_equal(m->pod.set, set);
+	return n;
 }
 
 /* Returns the numbers that the pods of a set have at least. They usually begin with 0. */
@@ -196,7 +212,8 @@ static struct kube_set infer_set(const struct pod_set *w)
 	struct kube_set set = {.name = w->pods->pod.set};
 
 	ARRAY_EACH(m, w->pods, w->n)
-		if (m->pod.ordinal != NOTHING && m->pod.ordinal >= set.replicas)
+		if (m->pod.ordinal != NOTHING && m->pod.ordinal >= set.replicas &&
+		    slice_equal(m->pod.set, set.name))
 			set.replicas = m->pod.ordinal + 1;
 	return set;
 }
@@ -219,18 +236,44 @@ static void add_missing_pod(const struct pod_set *w, struct slice name, bool is_
 	inv_add_replica(w->r, w->shard, machine, ROLE_VOTER, 2);
 }
 
-static void add_missing_pods(const struct pod_set *w, const struct stateful_set *listed)
+/* Only members of a known system are added. Others are counted. */
+static void add_missing_pods(struct pod_set *w, const struct kube_set *set, bool is_listed)
 {
-	const struct kube_set set = listed ? listed->set : infer_set(w);
-
-	if (set.replicas > w->n + MAX_MISSING_PODS) {
-		inv_check_count(w->r, w->pods->pod.where, "pods of a StatefulSet", set.replicas, w->n);
+	if (set->replicas > w->n + MAX_MISSING_PODS) {
+		w->missing += MAX_MISSING_PODS;
+		if (w->system.members)
+			inv_check_count(w->r, w->pods->pod.where, "pods of a StatefulSet", set->replicas, w->n);
 		return;
 	}
-	for (uint64_t i = 0; i < set.replicas; i++)
-		if (!has_ordinal(w, set.first + i))
-			add_missing_pod(w, inv_printf(w->r, "%.*s-%" PRIu64, SLICE_ARGS(set.name), set.first + i),
-			                listed != NULL);
+	for (uint64_t i = 0; i < set->replicas; i++) {
+		if (has_ordinal(w, set->name, set->first + i))
+			continue;
+		w->missing++;
+		if (w->system.members)
+			add_missing_pod(w, inv_printf(w->r, "%.*s-%" PRIu64, SLICE_ARGS(set->name), set->first + i),
+			                is_listed);
+	}
+}
+
+/* A workload can have a second StatefulSet, for arbiters. Several exports can have the same one. */
+static void compare_with_sets(struct pod_set *w)
+{
+	const struct slice name = slice_of(w->r->inv->services.at[w->service].name);
+	const struct kube_set inferred = infer_set(w);
+	CLEANUP(table_release) struct table seen = {0};
+
+	TABLE_EACH(at, &w->all->set_index, slice_hash(name)) {
+		const uint32_t number = table_value(&w->all->set_index, at);
+		struct stateful_set *s = &w->all->sets.at[number];
+
+		if (!slice_equal(name, s->set.service))
+			continue;
+		s->has_pods = count_pods_of(w, s->set.name) > 0;
+		if (table_find_or_add(&seen, slice_hash(s->set.name), number) == number)
+			add_missing_pods(w, &s->set, true);
+	}
+	if (table_first(&seen, slice_hash(inferred.name)) == TABLE_END)
+		add_missing_pods(w, &inferred, false);
 }
 
 /* ---- what pods don't show ---- */
@@ -243,26 +286,86 @@ static const struct doubt_form *form_for(const struct pod_set *w, struct doubt_f
 	return arena_copy(&w->r->inv->arena, &form, sizeof(form));
 }
 
+/* Returns what the workload's budget permits, if all of its pods on nodes have the same one. */
+static struct kube_allowance find_allowance(const struct pod_set *w)
+{
+	struct kube_allowance found = {.budget = NOTHING};
+
+	ARRAY_EACH(m, w->pods, w->n) {
+		if (m->pod.pod == NOTHING)
+			continue;
+		const struct kube_allowance own = kube_allowance_of(&w->all->budgets, m->pod.pod);
+
+		if (own.budget == NOTHING || (found.budget != NOTHING && own.budget != found.budget))
+			return (struct kube_allowance){.budget = NOTHING};
+		found = own;
+	}
+	return found;
+}
+
+/*
+ * Returns how many more pods may be down, in the opinion of the workload's owner. That is at most
+ * one in all if other pods count for the budget, too, or if two pods can have most copies of a
+ * shard.
+ */
+static uint32_t count_spare_pods(const struct pod_set *w, struct kube_allowance allowance)
+{
+	uint32_t down = w->missing;
+
+	if (allowance.pods <= w->n && !w->system.divided)
+		return allowance.evictions;
+	ARRAY_EACH(m, w->pods, w->n)
+		down += m->pod.state == SEEN_DOWN || !m->pod.is_scheduled;
+	return allowance.evictions && !down;
+}
+
+static const char *describe_copies(const struct pod_set *w, bool has_budget, uint32_t spare)
+{
+	if (w->n == 1 && !w->system.members)
+		return spare ? "{detail} is down while its only pod restarts, which its disruption budget permits" :
+		               "{detail} has a single pod, and no disruption budget lets it restart";
+	if (!has_budget)
+		return "pods don't show how {detail} replicates its data";
+	if (!spare)
+		return "pods don't show how {detail} replicates its data, and it has no pod to spare";
+	return inv_printf(w->r, "pods don't show how {detail} replicates its data, but by its disruption "
+	                  "budget, it can spare %u pod%s", spare, spare > 1 ? "s" : "").at;
+}
+
+static const char *how_to_settle_copies(const struct pod_set *w, bool has_budget)
+{
+	const char *kind = w->system.divided ? kind_subtext(w->r, "placing", w->system.divided) : NULL;
+
+	if (kind)
+		return inv_printf(w->r, "add its own exports: see 'faultline import --how %s'", kind).at;
+	if (has_budget)
+		return "import the pods into a file, and set the system of the service";
+	return "add its disruption budget to the exports, or import the pods into a file and set the system of the service";
+}
+
 /* Each pod can have the only copy of some data, or be needed for a quorum. */
 static void doubt_copies(const struct pod_set *w)
 {
-	const char *kind = kind_subtext(w->r, "placing", w->image);
-	struct doubt_form form = {
-		.reading = READING_MORE, .text = "pods don't show how {detail} replicates its data",
-		.fix = "import the pods into a file, and set the system of the service",
-	};
-
-	if (kind)
-		form.fix = inv_printf(w->r, "add its own exports: see 'faultline import --how %s'", kind).at;
-	const struct doubt_form *own = form_for(w, form);
+	const struct kube_allowance allowance = find_allowance(w);
+	const bool has_budget = allowance.budget != NOTHING;
+	const uint32_t spare = has_budget ? count_spare_pods(w, allowance) : 0;
+	const struct doubt_form *form = form_for(w, (struct doubt_form){
+		.reading = READING_MORE, .text = describe_copies(w, has_budget, spare),
+		.fix = how_to_settle_copies(w, has_budget),
+	});
 	struct found_doubt *d = NULL;
 
-	ARRAY_EACH(m, w->pods, w->n)
-		if (m->pod.is_scheduled && m->pod.state != SEEN_DOWN)
-			d = inv_doubt_machine(w->r, m->pod.where, own, m->pod.node);
+	ARRAY_EACH(m, w->pods, w->n) {
+		if (!m->pod.is_scheduled || m->pod.state == SEEN_DOWN)
+			continue;
+		d = d ? d : inv_doubt(w->r, m->pod.where, form);
+		vec_push(&d->machines, m->pod.node);
+	}
 	if (!d)
 		return;
-	d->detail = own->id;
+	d->detail = form->id;
+	d->spare = spare;
+	d->restarts = w->n == 1 && !w->system.members ? form->id : NULL;
 	vec_push(&d->services, w->service);
 }
 
@@ -276,7 +379,7 @@ static void doubt_leader(const struct pod_set *w)
 		.reading = READING_VALUE, .text = "no label shows which pod of {detail} leads",
 		.run = "patronictl list -f json",
 	};
-	const char *system = kind_subtext(w->r, "without_leader", w->image);
+	const char *system = kind_subtext(w->r, "without_leader", w->system.members);
 
 	if (!system || w->n < 2)
 		return;
@@ -292,7 +395,7 @@ static void doubt_leader(const struct pod_set *w)
 static bool shares_volumes(const struct pod_set *w)
 {
 	ARRAY_EACH(m, w->pods, w->n)
-		if (m->volumes != w->pods->volumes || m->pod.has_data_on_host)
+		if (!m->volumes || m->volumes != w->pods->volumes || m->pod.has_data_on_host)
 			return false;
 	return true;
 }
@@ -307,6 +410,19 @@ static void check_namespaces(const struct kubernetes *all)
 
 	if (r && all->space.len && !all->has_other_spaces && !r->inv->options.in_file)
 		inv_add_detail(r, inv_doubt(r, r->text, &one_namespace), all->space);
+}
+
+/* An empty list doesn't show its kind, so a cluster without any budget gets this, too. */
+static void check_budgets(const struct kubernetes *all)
+{
+	static const struct doubt_form no_budgets = {
+		"no-budgets", READING_NONE, "the exports have no disruption budgets", .run = BUDGETS_COMMAND,
+		.message = "",
+	};
+	struct reader *r = all->first_pods;
+
+	if (r && !all->budgets.all.len && !r->inv->options.in_file)
+		inv_doubt(r, r->text, &no_budgets);
 }
 
 static void check_sets_without_pods(const struct kubernetes *all)
@@ -329,40 +445,72 @@ static unsigned rank_of(const struct kube_member *pod)
 	return pod->leads ? 0 : 1;
 }
 
-/*
- * As stated, each pod of an unknown system with data has all of it, unless it is the only one. A
- * doubt has the other reading.
- */
-static void describe_unknown_data(const struct pod_set *w)
+static const char *comment_on(const struct pod_set *w)
 {
-	if (w->n == 1) {
-		inv_set_system(w->r, w->shard, "volumes");
-	} else if (w->data == DATA_IN_SHARDS || !shares_volumes(w)) {
-		inv_set_parameter(w->r, w->service, "rebuild", slice_of("1"));
-		inv_set_parameter(w->r, w->service, "ack", slice_of("insync"));
-		doubt_copies(w);
-	}
+	const char *kind = w->system.divided ? kind_subtext(w->r, "placing", w->system.divided) : NULL;
+
+	if (kind)
+		return inv_printf(w->r, "has many shards: 'faultline import --how %s' shows how to import them",
+		                  kind).at;
+	return w->system.members ? NULL : "not known from its image: set the system";
 }
 
-static void add_pod_set(const struct pod_set *w)
+static bool has_volumes(const struct pod_set *w)
 {
-	struct stateful_set *set = find_set(w);
+	ARRAY_EACH(m, w->pods, w->n)
+		if (m->volumes || m->pod.has_data_on_host)
+			return true;
+	return false;
+}
 
+/*
+ * As stated, each pod of an unknown system has all of its data, unless it is the only one. A doubt
+ * has the other reading.
+ */
+static void describe_unknown_system(const struct pod_set *w)
+{
+	const bool has_data = w->system.divided || has_volumes(w);
+
+	if (w->system.has_no_data || (w->n > 1 && !w->system.divided && shares_volumes(w)))
+		return;
+	if (!has_data) {
+		w->r->inv->services.at[w->service].lacks_volumes = true;
+	} else if (w->n == 1) {
+		inv_set_system(w->r, w->shard, "volumes");
+	} else {
+		inv_set_parameter(w->r, w->service, "rebuild", slice_of("1"));
+		inv_set_parameter(w->r, w->service, "ack", slice_of("insync"));
+	}
+	if (has_data || !w->is_stateless)
+		doubt_copies(w);
+}
+
+/* Without the other members, arbiters would be a shard that has no data. */
+static enum role role_of(const struct pod_set *w, const struct kube_member *pod)
+{
+	return pod->system.is_arbiter && !w->system.is_arbiter ? ROLE_ARBITER : ROLE_VOTER;
+}
+
+static void add_pod_set(struct pod_set *w)
+{
+	struct found_service *service = &w->r->inv->services.at[w->service];
+
+	service->comment = comment_on(w);
+	if (w->system.members)
+		service->system = w->system.members;
 	ARRAY_EACH(m, w->pods, w->n) {
-		inv_add_replica(w->r, w->shard, m->pod.node, ROLE_VOTER, rank_of(&m->pod));
+		inv_add_replica(w->r, w->shard, m->pod.node, role_of(w, &m->pod), rank_of(&m->pod));
 		if (m->pod.state == SEEN_DOWN)
 			inv_mark_lagging(w->r);
 	}
-	if (set)
-		set->has_pods = true;
-	if (w->data == DATA_IN_MEMORY) {
-		w->r->inv->services.at[w->service].lacks_volumes = true;
-	} else if (w->data == DATA_OF_SYSTEM) {
-		add_missing_pods(w, set);
-		doubt_leader(w);
-	} else {
-		describe_unknown_data(w);
+	compare_with_sets(w);
+	if (!w->system.members) {
+		describe_unknown_system(w);
+		return;
 	}
+	doubt_leader(w);
+	if (!w->system.explains_data)
+		doubt_copies(w);
 }
 
 static int compare_members(const void *a, const void *b)
@@ -397,20 +545,32 @@ static void remove_repeated_pods(struct kubernetes *all)
 	all->members.len = kept;
 }
 
+/* The pods of a workload can differ, as during an update. The one that shows the most counts. */
+static void add_to_system(struct kube_system *all, const struct kube_system *pod)
+{
+	if (!all->members) {
+		all->members = pod->members;
+		all->explains_data = pod->explains_data;
+	}
+	if (!all->divided)
+		all->divided = pod->divided;
+	all->explains_data &= !all->divided;
+	all->is_arbiter &= pod->is_arbiter;
+	all->has_no_data &= pod->has_no_data;
+}
+
 /* Returns the workload of the pods from `first` on. */
 static struct pod_set workload_at(struct kubernetes *all, size_t first)
 {
 	const struct listed_pod *pods = &all->members.at[first];
 	struct pod_set w = {
 		.all = all, .r = pods->r, .pods = pods, .service = pods->pod.service, .shard = pods->shard,
-		.data = pods->pod.data, .image = pods->pod.image,
+		.system = pods->pod.system, .is_stateless = true,
 	};
 
 	for (; first + w.n < all->members.len && pods[w.n].pod.service == w.service; w.n++) {
-		if (pods[w.n].pod.data > w.data) {
-			w.data = pods[w.n].pod.data;
-			w.image = pods[w.n].pod.image;
-		}
+		add_to_system(&w.system, &pods[w.n].pod.system);
+		w.is_stateless &= pods[w.n].pod.is_stateless;
 	}
 	return w;
 }
@@ -421,6 +581,7 @@ static void finish_workloads(struct reader *r)
 
 	remove_repeated_pods(all);
 	set_node_states(r, all);
+	kube_match_budgets(&all->budgets);
 	for (size_t first = 0; first < all->members.len;) {
 		struct pod_set w = workload_at(all, first);
 
@@ -428,5 +589,6 @@ static void finish_workloads(struct reader *r)
 		first += w.n;
 	}
 	check_namespaces(all);
+	check_budgets(all);
 	check_sets_without_pods(all);
 }

@@ -1,0 +1,370 @@
+/*
+ * kubernetes_budgets - finds the drains that disruption budgets hold up
+ *
+ * The rules are those of the eviction API of Kubernetes 1.34. The lab compares them with it.
+ */
+#include "exports/kinds/kubernetes_budgets_p.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "exports/inventory/inventory_p.h"
+
+#define BUDGETS_COMMAND "kubectl get poddisruptionbudgets -A"
+#define MAX_BUDGETS 10000u
+#define MAX_COMPARISONS 500000000u /* of labels with selectors, for all budgets */
+
+struct exported_label { struct slice key, value; };
+typedef VEC(struct exported_label) exported_label_list;
+
+/* A pod must have the label, with one of the values if there are any; or it must not. */
+struct label_term { struct slice key; slice_list values; bool is_negated; };
+
+struct kube_budget {
+	struct reader *r;
+	struct slice name, space, where;
+	bool has_selector;            /* without one, it selects no pod */
+	VEC(struct label_term) terms;
+	bool always_evicts_unhealthy;
+	bool has_status;
+	uint64_t allowed, healthy, desired, expected; /* as in its status */
+	VEC(uint32_t) pods;           /* those for which it is the first budget */
+	uint32_t selected, seen_healthy;
+};
+
+static uint64_t hash_name(struct slice space, struct slice name)
+{
+	return hash_mix(slice_hash(space)) + slice_hash(name);
+}
+
+static uint64_t smaller(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
+/* ---- what readers add ---- */
+
+uint32_t kube_add_pod(struct kube_budgets *b, struct kube_pod pod)
+{
+	uint32_t number =
+		table_find_or_add(&b->pod_index, hash_name(pod.space, pod.name), (uint32_t)b->pods.len);
+
+	pod.budgets[0] = pod.budgets[1] = NOTHING;
+	if (number == b->pods.len)
+		vec_push(&b->pods, pod);
+	b->pods.at[number].is_healthy &= pod.is_healthy;
+	return number;
+}
+
+static void read_match_labels(struct jr *j, void *target)
+{
+	struct kube_budget *budget = target;
+
+	for (unsigned in = jr_enter(j, JR_OBJECT); jr_more(j, in);) {
+		struct label_term term = {.key = j->key};
+
+		vec_push(&term.values, jr_text(j));
+		vec_push(&budget->terms, term);
+	}
+}
+
+static void read_expression(struct jr *j, void *target)
+{
+	struct kube_budget *budget = target;
+	struct slice where = j->token, operator = {0};
+	struct label_term term = {0};
+
+	jr_read(j, NULL, {"key", .text = &term.key}, {"operator", .text = &operator},
+	        {"values[]", .texts = &term.values});
+	if (!slice_is_any(operator, term.values.len ? "In|NotIn" : "Exists|DoesNotExist"))
+		jr_fail(j, where, "a selector needs In or NotIn with values, or Exists or DoesNotExist");
+	term.is_negated = slice_is_any(operator, "NotIn|DoesNotExist");
+	vec_push(&budget->terms, term);
+}
+
+static void read_selector(struct jr *j, void *target)
+{
+	struct kube_budget *budget = target;
+
+	budget->has_selector = j->event == JR_OBJECT;
+	jr_read(j, budget, {"matchExpressions[]", .call = read_expression},
+	        {"matchLabels", .call = read_match_labels});
+}
+
+static void read_fields(struct jr *j, struct kube_budget *budget)
+{
+	uint64_t generation = 0, observed = 0, allowed = UINT64_MAX;
+	struct slice policy = {0};
+
+	jr_read(j, budget, {"metadata.generation", .number = &generation},
+	        {"metadata.name", .text = &budget->name},
+	        {"metadata.namespace", .text = &budget->space}, {"spec.selector", .call = read_selector},
+	        {"spec.unhealthyPodEvictionPolicy", .text = &policy},
+	        {"status.currentHealthy", .number = &budget->healthy},
+	        {"status.desiredHealthy", .number = &budget->desired},
+	        {"status.disruptionsAllowed", .number = &allowed},
+	        {"status.expectedPods", .number = &budget->expected},
+	        {"status.observedGeneration", .number = &observed});
+	budget->always_evicts_unhealthy = slice_is(policy, "AlwaysAllow");
+	budget->has_status = allowed != UINT64_MAX;
+	/* nothing is evicted until the controller has seen the last change of a budget */
+	budget->allowed = budget->has_status && observed >= generation ? allowed : 0;
+}
+
+static void free_budget(struct kube_budget *budget)
+{
+	VEC_EACH(term, &budget->terms)
+		vec_free(&term->values);
+	free_all(budget->terms.at, budget->pods.at, budget);
+}
+
+void kube_read_budget(struct kube_budgets *b, struct reader *r, struct jr *json, struct slice where)
+{
+	struct kube_budget *budget = xcalloc(1, sizeof(*budget));
+	struct jr j;
+
+	*budget = (struct kube_budget){.r = r, .where = where};
+	jr_reopen(json, where, &j);
+	read_fields(&j, budget);
+	if (j.fault)
+		jr_fail(json, where, j.fault);
+	uint32_t number =
+		table_find_or_add(&b->index, hash_name(budget->space, budget->name), (uint32_t)b->all.len);
+
+	if (number == b->all.len) {
+		vec_push(&b->all, budget);
+		return;
+	}
+	/* of two exports of a budget, the stricter one counts */
+	if (budget->allowed < b->all.at[number]->allowed) {
+		free_budget(b->all.at[number]);
+		b->all.at[number] = budget;
+	} else {
+		free_budget(budget);
+	}
+}
+
+void kube_budgets_release(struct kube_budgets *b)
+{
+	VEC_EACH(budget, &b->all)
+		free_budget(*budget);
+	free_all(b->all.at, b->pods.at);
+	table_release(&b->pod_index);
+	table_release(&b->index);
+}
+
+/* ---- selectors ---- */
+
+static void read_labels(const struct kube_pod *pod, struct arena *arena, exported_label_list *ret)
+{
+	struct jr j;
+
+	vec_clear(ret);
+	if (!pod->labels.len)
+		return;
+	jr_init(&j, pod->labels, arena);
+	jr_next(&j);
+	for (unsigned in = jr_enter(&j, JR_OBJECT); jr_more(&j, in);) {
+		struct exported_label label = {.key = j.key};
+
+		label.value = jr_text(&j);
+		vec_push(ret, label);
+	}
+}
+
+static bool has_label(const exported_label_list *labels, const struct label_term *term)
+{
+	VEC_EACH(label, labels) {
+		if (!slice_equal(label->key, term->key))
+			continue;
+		VEC_EACH(value, &term->values)
+			if (slice_equal(*value, label->value))
+				return true;
+		return !term->values.len;
+	}
+	return false;
+}
+
+/* Adds the number of its comparisons to `work`. */
+static bool selects(const struct kube_budget *budget, const exported_label_list *labels,
+                    uint64_t *work)
+{
+	++*work;
+	VEC_EACH(term, &budget->terms) {
+		*work += labels->len + term->values.len + 1;
+		if (has_label(labels, term) == term->is_negated)
+			return false;
+	}
+	return budget->has_selector;
+}
+
+static void add_to_budget(struct kube_budgets *b, uint32_t number, struct kube_pod *pod)
+{
+	struct kube_budget *budget = b->all.at[number];
+
+	budget->selected++;
+	budget->seen_healthy += pod->is_healthy;
+	if (pod->budgets[0] == NOTHING) {
+		pod->budgets[0] = number;
+		vec_push(&budget->pods, (uint32_t)(pod - b->pods.at));
+	} else if (pod->budgets[1] == NOTHING) {
+		pod->budgets[1] = number;
+	}
+}
+
+/* Returns false if there are too many budgets or labels. */
+static bool match_pods(struct kube_budgets *b)
+{
+	CLEANUP(table_release) struct table by_space = {0};
+	CLEANUP(vec_release) exported_label_list labels = {0};
+	CLEANUP(arena_release) struct arena arena = {0};
+	uint64_t work = 0;
+
+	if (b->all.len > MAX_BUDGETS)
+		return false;
+	for (uint32_t i = 0; i < b->all.len; i++)
+		table_add(&by_space, slice_hash(b->all.at[i]->space), i);
+	VEC_EACH(pod, &b->pods) {
+		read_labels(pod, &arena, &labels);
+		TABLE_EACH(at, &by_space, slice_hash(pod->space)) {
+			uint32_t number = table_value(&by_space, at);
+
+			if (slice_equal(b->all.at[number]->space, pod->space) &&
+			    selects(b->all.at[number], &labels, &work))
+				add_to_budget(b, number, pod);
+			if (work > MAX_COMPARISONS)
+				return false;
+		}
+	}
+	return true;
+}
+
+/* ---- what budgets permit ---- */
+
+/* The pods can have been exported later than their budget, and show that some have failed since. */
+static void correct_status(struct kube_budget *budget)
+{
+	if (budget->seen_healthy >= budget->healthy)
+		return;
+	budget->allowed -= smaller(budget->allowed, budget->healthy - budget->seen_healthy);
+	budget->healthy = budget->seen_healthy;
+}
+
+static bool needs_permission(const struct kube_budget *budget, const struct kube_pod *pod)
+{
+	bool is_intact = budget->desired && budget->healthy >= budget->desired;
+
+	return pod->asks_budget && (pod->is_healthy || !(budget->always_evicts_unhealthy || is_intact));
+}
+
+/* Adds a doubt that has no machines yet. `text` is all of its text. */
+static struct found_doubt *add_budget_doubt(const struct kube_budget *budget, const char *id,
+                                            enum doubt_reading reading, struct slice text)
+{
+	const struct doubt_form form = {
+		.id = inv_printf(budget->r, "%s-%.*s.%.*s", id, SLICE_ARGS(budget->name),
+		                 SLICE_ARGS(budget->space)).at,
+		.reading = reading, .text = "{detail}", .run = BUDGETS_COMMAND, .message = "",
+	};
+
+	return inv_doubt_once(budget->r, budget->where, &form, text);
+}
+
+static struct slice describe_limit(const struct kube_budget *budget)
+{
+	struct reader *r = budget->r;
+	const char *name = inv_printf(r, "the disruption budget %.*s/%.*s", SLICE_ARGS(budget->space),
+	                              SLICE_ARGS(budget->name)).at;
+
+	if (!budget->has_status)
+		return inv_printf(r, "the exports lack the status of %s", name);
+	if (budget->allowed)
+		return inv_printf(r, "%s permits only %" PRIu64 " eviction%s at a time", name,
+		                  budget->allowed, budget->allowed > 1 ? "s" : "");
+	if (!budget->desired || budget->healthy > budget->desired)
+		return inv_printf(r, "%s permits no eviction", name);
+	return inv_printf(r, "%s permits no eviction (%" PRIu64 " ready, needs %" PRIu64 ")", name,
+	                  budget->healthy, budget->desired);
+}
+
+static void state_limit(const struct kube_budgets *b, const struct kube_budget *budget)
+{
+	CLEANUP(vec_release) VEC(uint32_t) nodes = {0};
+	/* if it lacks pods already, new ones may not start either */
+	bool is_movable = budget->healthy >= budget->expected;
+
+	VEC_EACH(number, &budget->pods) {
+		const struct kube_pod *pod = &b->pods.at[*number];
+
+		if (pod->budgets[1] != NOTHING || !needs_permission(budget, pod))
+			continue;
+		vec_push(&nodes, pod->node);
+		is_movable &= pod->is_movable;
+	}
+	if (nodes.len <= budget->allowed)
+		return;
+	struct found_doubt *d = add_budget_doubt(
+		budget, "budget", budget->has_status ? READING_BUDGET : READING_MORE, describe_limit(budget));
+
+	d->spare = (uint32_t)budget->allowed;
+	d->is_movable = is_movable && d->spare;
+	VEC_EACH(node, &nodes)
+		vec_push(&d->machines, *node);
+}
+
+/* The API refuses to evict a pod that several budgets select, whatever they permit. */
+static void state_overlap(const struct kube_budgets *b, const struct kube_budget *budget)
+{
+	CLEANUP(table_release) struct table doubts = {0}; /* by the other budget */
+	struct inventory *inv = budget->r->inv;
+
+	VEC_EACH(number, &budget->pods) {
+		const struct kube_pod *pod = &b->pods.at[*number];
+
+		if (pod->budgets[1] == NOTHING || !pod->asks_budget)
+			continue;
+		uint32_t at = table_find_or_add(&doubts, pod->budgets[1], (uint32_t)inv->doubts.len);
+
+		if (at == inv->doubts.len)
+			add_budget_doubt(budget, "budgets", READING_BUDGET, inv_printf(budget->r,
+				"the disruption budgets %.*s/%.*s and %.*s select the same pods, which forbids to evict them",
+				SLICE_ARGS(budget->space), SLICE_ARGS(budget->name),
+				SLICE_ARGS(b->all.at[pod->budgets[1]]->name)));
+		vec_push(&inv->doubts.at[at].machines, pod->node);
+	}
+}
+
+void kube_match_budgets(struct kube_budgets *b)
+{
+	static const struct doubt_form too_many = {
+		"budgets", READING_MORE, "there are too many disruption budgets and labels to compare them",
+		.fix = "export fewer namespaces",
+	};
+
+	if (!b->all.len)
+		return;
+	if (!match_pods(b)) {
+		inv_doubt(b->all.at[0]->r, b->all.at[0]->where, &too_many);
+		return;
+	}
+	VEC_EACH(budget, &b->all) {
+		correct_status(*budget);
+		state_limit(b, *budget);
+		state_overlap(b, *budget);
+	}
+}
+
+struct kube_allowance kube_allowance_of(const struct kube_budgets *b, uint32_t number)
+{
+	const struct kube_pod *pod = &b->pods.at[number];
+
+	if (pod->budgets[0] == NOTHING || pod->budgets[1] != NOTHING ||
+	    !b->all.at[pod->budgets[0]]->has_status)
+		return (struct kube_allowance){.budget = NOTHING};
+	const struct kube_budget *budget = b->all.at[pod->budgets[0]];
+
+	return (struct kube_allowance){
+		.budget = pod->budgets[0], .pods = budget->selected,
+		.evictions = (uint32_t)smaller(budget->allowed, budget->selected),
+	};
+}
