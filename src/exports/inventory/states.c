@@ -22,7 +22,7 @@ static const struct doubt_form unknown_word = {
 	.fix = "add an output that lists all members",
 };
 const struct doubt_form states_not_shown = {
-	.id = "states", .reading = READING_STATE, .text = "no output shows which machines of {title} are down", .message = "",
+	.id = "states", .reading = READING_STATE, .text = "no output shows which {title} machines are down", .message = "",
 };
 
 /* ---- what readers saw ---- */

@@ -77,17 +77,22 @@ static void add_line(struct page *p)
 
 /* ---- failure tolerance ---- */
 
-static void sb_add_survived(struct strbuf *sb, const struct model *m, uint8_t level, int32_t n)
+/* Appends "survives no az failure", with this form of the verb. */
+static void sb_add_survived(struct strbuf *sb, const struct model *m, const char *survives,
+                            uint8_t level, int32_t n)
 {
 	if (n == TOLERANCE_NOT_EVEN_HEALTHY) {
-		sb_add(sb, "nothing (broken even with everything up)");
+		sb_add(sb, "broken even with everything up");
 		return;
 	}
-	if (n && n != TOLERANCE_UNBREAKABLE)
-		sb_addf(sb, "any %" PRId32 " ", n);
+	if (n == TOLERANCE_UNBREAKABLE)
+		sb_addf(sb, "%s any number of ", survives);
+	else if (n)
+		sb_addf(sb, "%s %" PRId32 " ", survives, n);
 	else
-		sb_add(sb, n ? "every " : "no ");
+		sb_addf(sb, "%s no ", survives);
 	sb_add_level(sb, m, level);
+	sb_add(sb, n == 0 || n == 1 ? " failure" : " failures");
 }
 
 /* Prints the change at a level. Targets with the same values share a line. */
@@ -111,9 +116,9 @@ static void print_tolerance_change(struct page *p, const struct tolerance_change
 		sb_add_phrase(&p->line, m, "{service %u}, ", c->service);
 		sb_add_names(&p->line, names, n, n);
 		sb_add(&p->line, ": ");
-		sb_add_survived(&p->line, m, c->level, new);
-		sb_add(&p->line, ", was ");
-		sb_add_survived(&p->line, m, c->level, old);
+		sb_add_survived(&p->line, m, "survived", c->level, old);
+		sb_add(&p->line, ", now ");
+		sb_add_survived(&p->line, m, "survives", c->level, new);
 		add_line(p);
 	}
 }
@@ -209,7 +214,7 @@ static void print_findings(struct page *p, const char *title, enum diff_side sid
 		sb_addf(&p->line, "%s %s: %s", severity_name(k->first->severity), k->first->code,
 		        k->first->message);
 		if (k->count > 1)
-			sb_addf(&p->line, ", and %" PRIu64 " more of that", k->count - 1);
+			sb_addf(&p->line, ", and %" PRIu64 " more like it", k->count - 1);
 		add_line(p);
 	}
 }
