@@ -4,15 +4,15 @@
 #include "engine/verdict/step_p.h"
 
 /*
- * Returns whether the failure of a replica has the same effect as that of the one before it. They
- * have to be neighbors, because the order of replicas decides which one leads next.
+ * Returns whether the failure of a replica has the same effect as that of an earlier one. Only
+ * replicas that are down may be between them, because the order decides which one leads next.
  */
-static bool is_like_previous(const struct shard_state *c, const uint8_t *live_faults, uint16_t i)
+static bool is_like_previous(const struct shard_state *c, const uint8_t *live_faults,
+                             uint16_t before, uint16_t i)
 {
 	const struct shard_class *k = c->class;
-	uint16_t before = (uint16_t)(i - 1);
 
-	if (!i || k->nnesting || c->npending || c->nother_sides || c->partition ||
+	if (k->nnesting || c->npending || c->nother_sides || c->partition ||
 	    c->config.viewpoint == i || c->config.viewpoint == before || c->config.leader == i ||
 	    c->config.leader == before)
 		return false;
@@ -32,11 +32,17 @@ bool step_can_spare_one(struct eval *trial, const struct shard_state *c,
                         uint8_t limits)
 {
 	uint8_t then[MAX_REPLICAS];
+	uint16_t last_up = NO_PEER;
 	struct step_input failure = {.faults = then, .limits = limits, .partition = c->partition};
 
 	memcpy(then, c->faults, c->class->n);
 	for (uint16_t i = 0; i < c->class->n; i++) {
-		if (!is_live(live_faults, i) || is_like_previous(c, live_faults, i))
+		const uint16_t before = last_up;
+
+		if (!is_marked(c->faults[i]))
+			last_up = i;
+		if (!is_live(live_faults, i) ||
+		    (before != NO_PEER && is_like_previous(c, live_faults, before, i)))
 			continue;
 		then[i] = GONE_DOWN | GONE_LOST;
 		step_evaluate_availability(trial, c, quorum_levels, &failure);
