@@ -8,25 +8,61 @@
 
 /* ---- how many copies can be on machines of some kinds ---- */
 
-static uint32_t room_on(struct kind_split *s, uint64_t kinds)
-{
-	uint32_t known = table_first(&s->room, kinds);
-	uint8_t on[MAX_REPLICAS];
+/*
+ * The sets of machines that the limits of a system permit are a matroid, because domains are
+ * nested. So adding machines as long as they fit gives a largest set, in any order, and the other
+ * machines of a kind add no room to such a set.
+ */
 
-	if (known != TABLE_END)
-		return table_value(&s->room, known);
-	for (uint16_t i = 0; i < s->class->n; i++)
-		on[i] = kinds >> s->kind_of[i] & 1;
-	uint32_t room = class_copy_room(s->class, s->quorum_levels, on);
-	table_add(&s->room, kinds, room);
-	return room;
+/* Returns whether another copy can be on machine `at`, after those that are placed already. */
+static bool has_room_beside(const struct kind_split *s, const uint16_t *placed, uint16_t n,
+                            uint16_t at)
+{
+	const struct copies *copies = &s->class->sem->copies;
+
+	for (uint8_t l = 0; l < s->class->ncopy_limits; l++) {
+		uint8_t level = s->quorum_levels->of_level[copies->limits[l].level];
+		const uint16_t *domains = s->class->local_domains + (size_t)level * s->class->n;
+		uint32_t here = 1;
+
+		for (uint16_t i = 0; i < n; i++)
+			here += domains[placed[i]] == domains[at];
+		if (here > copies->limits[l].most)
+			return false;
+	}
+	for (uint16_t i = 0; i < n; i++)
+		if (placed[i] == at)
+			return false;
+	return true;
+}
+
+/* Adds a machine to a set if it fits, and if the set has no room for all copies yet. */
+static inline void add_room(const struct kind_split *s, struct copy_room *room, uint16_t at)
+{
+	if (room->n < s->ncopies && s->class->roles[at] == ROLE_VOTER &&
+	    has_room_beside(s, room->machines, room->n, at))
+		room->machines[room->n++] = at;
+}
+
+/* Returns how many of the copies can be on machines of these kinds, which are bits. */
+static uint32_t room_on(const struct kind_split *s, uint64_t kinds)
+{
+	struct copy_room all = s->room[__builtin_ctzll(kinds)];
+
+	for (kinds &= kinds - 1; kinds && all.n < s->ncopies; kinds &= kinds - 1) {
+		const struct copy_room *more = &s->room[__builtin_ctzll(kinds)];
+
+		for (uint16_t i = 0; i < more->n; i++)
+			add_room(s, &all, more->machines[i]);
+	}
+	return all.n;
 }
 
 /*
  * Returns whether the system can place `ncopies` on machines of these kinds. That is so if every
  * set of kinds has room for its copies (the max-flow min-cut theorem).
  */
-static bool is_permitted(struct kind_split *s, const uint8_t *kinds, uint16_t ncopies)
+static bool is_permitted(const struct kind_split *s, const uint8_t *kinds, uint16_t ncopies)
 {
 	uint8_t distinct[MAX_COPIES], demand[MAX_COPIES] = {0}, n = 0;
 
@@ -113,6 +149,7 @@ static void split_kinds(struct kind_split *s, const uint8_t *before, const struc
 			s->nkinds++;
 		}
 		s->kind_of[i] = c;
+		add_room(s, &s->room[c], i);
 	}
 }
 
@@ -461,32 +498,9 @@ void split_release(struct kind_split *s)
 {
 	vec_free(&s->kinds);
 	vec_free(&s->states);
-	table_release(&s->room);
 }
 
 /* ---- machines for a placement ---- */
-
-/* Returns whether another copy can be on machine `at`, after those that are placed already. */
-static bool has_room_beside(const struct kind_split *s, const uint16_t *placed, uint16_t n,
-                            uint16_t at)
-{
-	const struct copies *copies = &s->class->sem->copies;
-
-	for (uint16_t i = 0; i < n; i++)
-		if (placed[i] == at)
-			return false;
-	for (uint8_t l = 0; l < s->class->ncopy_limits; l++) {
-		uint8_t level = s->quorum_levels->of_level[copies->limits[l].level];
-		const uint16_t *domains = s->class->local_domains + (size_t)level * s->class->n;
-		uint32_t here = 1;
-
-		for (uint16_t i = 0; i < n; i++)
-			here += domains[placed[i]] == domains[at];
-		if (here > copies->limits[l].most)
-			return false;
-	}
-	return true;
-}
 
 static bool place_from(const struct kind_split *s, const uint8_t *kinds, uint16_t n, uint16_t *ret)
 {

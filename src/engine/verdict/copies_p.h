@@ -29,6 +29,9 @@ struct placements {
 	const uint32_t *states;  /* [n] numbers of shard_states */
 };
 
+/* Machines that can have a copy each at the same time: as many as possible, up to all copies. */
+struct copy_room { uint16_t n, machines[MAX_COPIES]; };
+
 /* The placements during a step, which splits kinds of machines that it treats differently. */
 struct kind_split {
 	const struct shard_class *class;
@@ -39,7 +42,7 @@ struct kind_split {
 	uint16_t example[MAX_KINDS];    /* a machine of each kind */
 	VEC(uint8_t) kinds;             /* as in struct placements */
 	VEC(uint32_t) states;           /* before the step, and after it once the caller sets them */
-	struct table room;              /* cache: how many copies sets of kinds can have */
+	struct copy_room room[MAX_KINDS]; /* of each kind, until they are merged */
 	bool incomplete;                /* there are more kinds or placements than the limits */
 };
 

@@ -209,9 +209,12 @@ static void find_service_classes(struct shard_classes *ks, struct table *index,
 
 /* ---- shards with fewer copies than replicas ---- */
 
-/* Goes from the deepest level up, and keeps the room of each domain at its first machine. */
-uint32_t class_copy_room(const struct shard_class *k, const struct quorum_levels *sc,
-                         const uint8_t *on)
+/*
+ * Returns how many copies the machines can have that are nonzero in `on`, [n]. Goes from the
+ * deepest level up, and keeps the room of each domain at its first machine.
+ */
+static uint32_t class_copy_room(const struct shard_class *k, const struct quorum_levels *sc,
+                                const uint8_t *on)
 {
 	uint16_t room[MAX_REPLICAS], first[MAX_REPLICAS];
 	uint32_t all = 0;

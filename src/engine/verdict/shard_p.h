@@ -114,9 +114,6 @@ static inline uint16_t class_copy_group(const struct shard_class *k, const struc
 
 	return within ? k->local_domains[(size_t)sc->of_level[within] * k->n + i] : 0;
 }
-/* Returns how many copies the machines can have that are nonzero in `on`, [n]. */
-uint32_t class_copy_room(const struct shard_class *k, const struct quorum_levels *sc,
-                         const uint8_t *on);
 
 /* ---- members ---- */
 
