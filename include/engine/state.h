@@ -25,6 +25,8 @@ const struct model *engine_model(const struct engine *e);
 const uint32_t *engine_service_order(const struct engine *e);
 size_t engine_transition_count(const struct engine *e); /* evaluated so far */
 size_t engine_bytes(const struct engine *e);
+/* The replicas that all engines have evaluated or visited: a measure of work that needs no clock. */
+extern uint64_t replicas_evaluated;
 
 /*
  * Check the internal consistency by a second, slow computation. Return a description of the first
@@ -96,6 +98,15 @@ void state_step_on(struct state *s, enum verb verb, const place_id *places, uint
 
 /* Heals the places. In the same step, an operator gives the members what they return without. */
 void state_bring_back(struct state *s, const place_id *places, uint32_t n);
+
+/*
+ * Limits the next steps to these services and all that they depend on, or ends that if `n` is 0.
+ * Steps then take no time for other services, and nothing may be asked about those. The steps must
+ * not change members or repair, and have to be undone before the next call.
+ */
+void state_follow(struct state *s, const uint32_t *services, size_t n);
+/* Returns these services and their dependencies. There are none if steps aren't limited. */
+const uint32_t *state_followed(const struct state *s, size_t *ret_n);
 
 bool state_undo(struct state *s); /* false at the start */
 bool state_redo(struct state *s); /* false at the end */

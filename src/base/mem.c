@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "base/platform.h"
@@ -78,37 +77,6 @@ void *xcalloc_large(uint64_t count, size_t size)
 	prefer_huge_pages(at, (size_t)count * size);
 	return at;
 }
-
-#ifdef __SANITIZE_ADDRESS__ /* it checks only memory from the heap */
-
-void *pages_new(size_t size)
-{
-	return xcalloc(1, size);
-}
-
-void pages_free(void *at, size_t size)
-{
-	(void)size;
-	free(at);
-}
-
-#else
-
-void *pages_new(size_t size)
-{
-	void *at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-
-	if (at == MAP_FAILED)
-		out_of_memory(size);
-	return at;
-}
-
-void pages_free(void *at, size_t size)
-{
-	munmap(at, size);
-}
-
-#endif
 
 void *xrealloc(void *old, uint64_t size)
 {

@@ -12,13 +12,15 @@ static void change_mark(struct state *s, struct step_record *r, place_id p, enum
 	marks_set(s, p, mark);
 }
 
-/* Returns whether any replica is stopped. Visits each distinct transition once. */
 static bool has_stopped_replicas(const struct state *s)
 {
-	for (size_t i = 0; i < s->population.len; i++) {
-		const struct shard_state *c = state_after(s->engine, (transition_id)i);
+	CLEANUP(vec_release) troubled_list troubled = {0};
 
-		for (uint16_t k = 0; s->population.at[i] && c->unready && k < c->class->n; k++)
+	list_troubled(s, &s->population, &troubled);
+	VEC_EACH(t, &troubled) {
+		const struct shard_state *c = state_after(s->engine, t->at);
+
+		for (uint16_t k = 0; c->unready && k < c->class->n; k++)
 			if (c->unready[k] & UNREADY_STOPPED)
 				return true;
 	}
@@ -209,8 +211,8 @@ static enum effect predict_slow(const struct state *s, const struct action *a)
 
 static bool has_incomplete_members(const struct state *s)
 {
-	for (transition_id at = 0; at < s->population.len; at++)
-		if (s->population.at[at] && transition_outcome(s->engine, at)->incomplete)
+	for (transition_id at = 0; at < s->population.shards.len; at++)
+		if (s->population.shards.at[at] && transition_outcome(s->engine, at)->incomplete)
 			return true;
 	return false;
 }

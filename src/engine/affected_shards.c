@@ -30,12 +30,6 @@ void propagation_release(struct state *s)
 		free_all(p->stops.at, p->affected, p->pending, p);
 }
 
-/* Returns whether the shards of the service move: see copy_for_trial(). */
-static bool is_followed(const struct state *s, uint32_t service)
-{
-	return !s->followed || s->followed[service];
-}
-
 void schedule_service(struct state *s, uint32_t service)
 {
 	struct propagation *p = s->propagation;
@@ -59,6 +53,17 @@ void visit_all_shards(struct state *s, uint32_t service)
 		affected[g / 64] |= bits_of_range(g, end);
 	s->propagation->nvisits += sv->nshards;
 	schedule_service(s, service);
+}
+
+static void visit_all_services(struct state *s)
+{
+	if (s->followed.len) {
+		VEC_EACH(service, &s->followed)
+			visit_all_shards(s, *service);
+		return;
+	}
+	for (uint32_t service = 0; service < s->model->nservices; service++)
+		visit_all_shards(s, service);
 }
 
 void forget_visits(struct state *s, uint32_t first, uint32_t end)
@@ -173,8 +178,7 @@ void find_affected_shards(struct state *s, struct step_record *r)
 	if (r->segments_changed ||
 	    is_pass_cheaper(s, entries_on(s, s->changed.at, s->changed.len) +
 	                           entries_on(s, s->eventful.at, s->eventful.len))) {
-		for (uint32_t v = 0; v < s->model->nservices; v++)
-			visit_all_shards(s, v);
+		visit_all_services(s);
 		return;
 	}
 	visit_shards_on(s, s->changed.at, s->changed.len);
@@ -223,8 +227,7 @@ void start_all_shards(struct state *s, struct step_record *r)
 	s->propagation->starting = true;
 	for (uint32_t g = 0; g < s->model->nshards; g++)
 		s->at[g] = NO_TRANSITION;
-	for (uint32_t v = 0; v < s->model->nservices; v++)
-		visit_all_shards(s, v);
+	visit_all_services(s);
 }
 
 /* ---- effects on dependents ---- */

@@ -82,13 +82,13 @@ static const char *check_shards(const struct state *s)
 		else if (transition_class(e, s->at[g]) !=
 		         &e->shard_classes.all.at[e->shard_classes.of_shard[g]])
 			wrong = "a group is in a transition of another class";
-		else if (!s->followed && !is_up_to_date(s, g))
+		else if (is_followed(s, state_service_of(s, g)) && !is_up_to_date(s, g))
 			wrong = "a group was not told what is gone";
 		else
 			population[s->at[g]]++;
 	}
-	for (size_t i = 0; !wrong && i < s->population.len; i++)
-		if (s->population.at[i] != population[i])
+	for (size_t i = 0; !wrong && i < s->population.shards.len; i++)
+		if (s->population.shards.at[i] != population[i])
 			wrong = "the groups in a transition were miscounted";
 	free(population);
 	return wrong;

@@ -35,6 +35,7 @@ struct local_need {
 
 struct needs {
 	bool any;                   /* some service has a dependency */
+	bool storage;               /* some service has its data in a dependency */
 	bool pass_pauses;           /* some dependency can pass pauses on: see pauses.c */
 	/*
 	 * [nservices] services after their dependencies; in a cycle, dependencies that are only needed
@@ -102,7 +103,6 @@ struct known_outcome {
 	uint8_t limits;
 	struct outcome outcome;
 };
-#define KNOWN_OUTCOMES 4096u
 
 /* The engine for the same model after a change of members. */
 struct changed_engine {
@@ -141,7 +141,9 @@ struct engine {
 	struct table transition_index;
 	struct table healthy_index;     /* from the transition of an empty step to the healthy one */
 	VEC(const uint8_t *) contacts;  /* cache for transition_contacts(), by transition */
-	struct known_outcome known_outcomes[KNOWN_OUTCOMES]; /* by hash; a new one replaces the old */
+	struct known_outcome *known_outcomes; /* by hash; a new one replaces the old */
+	uint32_t nknown_outcomes;             /* a power of two, or 0 before the first */
+	uint64_t nstored_outcomes;            /* since the table was enlarged */
 
 	/* engines for the same model with other members, created from this one */
 	VEC(struct changed_engine) changed_engines;
@@ -151,6 +153,7 @@ struct engine {
 
 	/* scratch memory */
 	struct strbuf key;              /* serialized shard_state for a lookup */
+	/* The members from here on have room for the largest shard, and aren't initialized. */
 	struct eval eval;               /* the step that is being evaluated */
 	struct eval trial;              /* for trial steps, such as one more failure */
 	uint8_t may_answer[MAX_REPLICAS], gone[MAX_REPLICAS]; /* results of the last query */
@@ -159,6 +162,7 @@ struct engine {
 
 /* ---- marks.c ---- */
 
+/* Sets `tops` if it is NULL. Only states need it, and `suggest` has many engines without any. */
 void find_outermost_domains(struct engine *e);
 
 /* The domains of a place without those inside another one, in ascending order. */
@@ -306,13 +310,6 @@ static inline struct pause pause_of(uint32_t service, const struct outcome *o)
 {
 	return (struct pause){o->rto, o->wait.length ? o->wait.cause : service};
 }
-/*
- * Finds the pauses that each service gets from its dependencies, [nservices]. `population` has the
- * number of shards by transition, for `n` transitions. `idle` finds the pauses of a following step
- * without actions instead.
- */
-void find_passed_pauses(struct engine *e, const uint32_t *population, size_t n, bool idle,
-                        struct passed_pauses *ret);
 
 /* ---- impact.c ---- */
 

@@ -1,4 +1,6 @@
 /* evaluate - evaluates single shards without a state: see engine/evaluate.h */
+#include <stdlib.h>
+
 #include "engine/state_p.h"
 
 transition_id evaluate_healthy(struct engine *e, uint32_t shard)
@@ -66,6 +68,31 @@ transition_id evaluate_step(struct engine *e, transition_id before, const uint8_
 	                                            .partition = c->partition});
 }
 
+#define FIRST_KNOWN_OUTCOMES 64u
+#define USUAL_KNOWN_OUTCOMES 4096u
+#define MOST_KNOWN_OUTCOMES 131072u
+#define OUTCOMES_OF_CLASS 16u /* twice the sets of three replicas */
+
+/*
+ * Returns whether the table of outcomes is too small. Each service has classes of its own, so the
+ * outcomes in use grow with the services. An engine of `suggest` often needs only a few.
+ */
+static bool needs_more_outcomes(const struct engine *e)
+{
+	const uint32_t n = e->nknown_outcomes;
+
+	return e->nstored_outcomes >= n / 2 && n < MOST_KNOWN_OUTCOMES &&
+	       (n < USUAL_KNOWN_OUTCOMES || n < e->shard_classes.all.len * OUTCOMES_OF_CLASS);
+}
+
+static void enlarge_known_outcomes(struct engine *e)
+{
+	e->nknown_outcomes = e->nknown_outcomes ? 2 * e->nknown_outcomes : FIRST_KNOWN_OUTCOMES;
+	e->nstored_outcomes = 0;
+	free(e->known_outcomes);
+	e->known_outcomes = xcalloc(e->nknown_outcomes, sizeof(*e->known_outcomes));
+}
+
 struct outcome outcome_after(struct engine *e, transition_id before, const uint8_t *failures,
                              uint32_t dependency_limits)
 {
@@ -75,14 +102,18 @@ struct outcome outcome_after(struct engine *e, transition_id before, const uint8
 	uint64_t code = faults_code(failures, c->class->n);
 	uint8_t limits =
 		dependency_limits == LIMITS_AS_BEFORE ? t->limits : (uint8_t)dependency_limits;
-	struct known_outcome *known =
-		&e->known_outcomes[hash_mix(hash_mix(code) + hash_pair(from, limits)) % KNOWN_OUTCOMES];
+	uint64_t hash = hash_mix(hash_mix(code) + hash_pair(from, limits));
 
+	replicas_evaluated += c->class->n;
+	if (needs_more_outcomes(e))
+		enlarge_known_outcomes(e);
+	struct known_outcome *known = &e->known_outcomes[hash & (e->nknown_outcomes - 1)];
 	if (known->before != from + 1 || known->failures != code || known->limits != limits) {
 		uint8_t faults[MAX_REPLICAS];
 		struct step_input now = {.faults = faults, .limits = limits, .partition = c->partition};
 
 		add_failures(c, failures, faults);
+		e->nstored_outcomes++;
 		*known = (struct known_outcome){code, from + 1, limits, evaluate_input(e, from, &now)};
 	}
 	return known->outcome;

@@ -160,16 +160,14 @@ static void count_change(const struct unvisited *u, const struct shard_change *c
 static struct passed_pauses *idle_pauses_before(const struct state *s, const struct step_record *r)
 {
 	struct passed_pauses *idle = xcalloc(s->model->nservices, sizeof(*idle));
-	size_t n = s->engine->transitions.len;
-	uint32_t *population = xcalloc(n, sizeof(*population));
+	CLEANUP(population_release) struct population before;
 
-	memcpy(population, s->population.at, s->population.len * sizeof(*population));
-	for (size_t i = 0; i < r->visited.len; i++) {
-		population[s->at[r->visited.at[i].shard]]--;
-		population[r->visited.at[i].was]++;
+	population_copy(&before, &s->population);
+	VEC_EACH(visited, &r->visited) {
+		before.shards.at[s->at[visited->shard]]--;
+		population_add(&before, visited->was);
 	}
-	find_passed_pauses(s->engine, population, n, true, idle);
-	free(population);
+	find_passed_pauses(s, &before, true, idle);
 	return idle;
 }
 

@@ -261,6 +261,7 @@ static void number_needs(struct needs *n, const struct model *m)
 	n->first_need = xcalloc(m->nservices + 1ul, sizeof(*n->first_need));
 	for (uint32_t v = 0; v < m->nservices; v++) {
 		n->first_need[v + 1] = n->first_need[v] + m->services[v].nneeds;
+		n->storage |= m->services[v].sem.data_in == DATA_IN_NEEDS && m->services[v].nneeds;
 		for (uint32_t i = 0; i < m->services[v].nneeds; i++)
 			n->pass_pauses |= evaluate_has_detector(&m->services[v]) ||
 			                  evaluate_passed_pause(&m->services[v], &m->services[v].needs[i],

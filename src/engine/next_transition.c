@@ -19,13 +19,6 @@ static inline uint64_t state_packed_faults(const struct state *s, uint32_t shard
 	return code;
 }
 
-void count_shard_in_transition(struct state *s, transition_id at)
-{
-	while (s->population.len <= at)
-		vec_push(&s->population, 0);
-	s->population.at[at]++;
-}
-
 /* Adds a shard with this transition to the counts for dependents (`by` 1), or removes it (-1). */
 static void count_for_dependents(struct state *s, uint32_t service, uint32_t g, transition_id at,
                                  uint32_t by)
@@ -42,9 +35,9 @@ void set_shard_transition(struct state *s, uint32_t service, uint32_t g, transit
 	transition_id was = s->at[g];
 
 	if (was != NO_TRANSITION)
-		s->population.at[was]--;
+		s->population.shards.at[was]--;
 	s->at[g] = at;
-	count_shard_in_transition(s, at);
+	population_add(&s->population, at);
 	if (s->answer_counts) {
 		count_for_dependents(s, service, g, was, (uint32_t)-1);
 		count_for_dependents(s, service, g, at, 1);
@@ -240,6 +233,7 @@ bool move_service_shards(struct state *s, uint32_t service, uint64_t *budget)
 	}
 	forget_visits(s, start, p->shard);
 	p->nvisits -= (size_t)n;
+	replicas_evaluated += n;
 	*budget -= n / per_visit < *budget ? n / per_visit : *budget;
 	return p->shard == end;
 }

@@ -8,7 +8,7 @@
  * With `detector: coordinator`, a service also waits for a new leader of its coordinator before a
  * failure of its own members is detected. These times are added.
  *
- * The cost is proportional to the number of services, dependencies and distinct transitions.
+ * Pauses begin at troubled shards, and only the services that they reach are evaluated.
  */
 #include <stdlib.h>
 
@@ -25,35 +25,30 @@ struct pause longer_pause(struct pause a, struct pause b)
 /* ---- one service ---- */
 
 /*
- * The shards of a service that accept writes: whether there are any, their longest pause, and that
- * of those which had to detect a failure.
+ * The shards of a service that accept writes: their longest pause, and that of those which had to
+ * detect a failure.
  */
-struct writers { bool any; struct pause longest, detected; };
+struct writers {
+	struct pause longest, detected;
+	uint32_t without; /* number of shards that accept none */
+};
 
 static bool has_detected(const struct outcome *o)
 {
 	return o->rto_parts & (1u << RTO_DETECT | 1u << RTO_DETECT_SLOW);
 }
 
-static struct writers *find_writers(struct engine *e, const uint32_t *population, size_t n,
-                                    bool idle)
+static void add_writers(struct writers *w, const struct troubled *t, const struct outcome *o)
 {
-	struct writers *all = xcalloc(e->model->nservices + 1, sizeof(*all));
+	struct pause own = {o->rto, t->service};
 
-	for (transition_id t = 0; t < n; t++) {
-		if (!population[t])
-			continue;
-		uint32_t service = transition_class(e, t)->service;
-		const struct outcome *o = transition_outcome(e, idle ? transition_steady(e, t) : t);
-		if (!is_yes_or_partial(o->writes))
-			continue;
-		struct pause own = {o->rto, service};
-		all[service].any = true;
-		all[service].longest = longer_pause(all[service].longest, own);
-		if (has_detected(o))
-			all[service].detected = longer_pause(all[service].detected, own);
+	if (!is_yes_or_partial(o->writes)) {
+		w->without += t->nshards;
+		return;
 	}
-	return all;
+	w->longest = longer_pause(w->longest, own);
+	if (has_detected(o))
+		w->detected = longer_pause(w->detected, own);
 }
 
 /* Returns whether the leader of a dependency detects failures of the service's members. */
@@ -113,36 +108,76 @@ struct outcome evaluate_with_pauses(const struct outcome *o, struct passed_pause
 	return longer;
 }
 
-void find_passed_pauses(struct engine *e, const uint32_t *population, size_t n, bool idle,
+/* Sets what a service gets from its dependencies, and adds it to the pause of its writers. */
+static void receive_pauses(const struct model *m, uint32_t service, struct writers *all,
+                           struct passed_pauses *ret)
+{
+	const struct service *sv = &m->services[service];
+	struct writers *w = &all[service];
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds) {
+		const struct writers *needed = &all[need->service];
+
+		if (!needed->longest.length || needed->without == m->services[need->service].nshards)
+			continue;
+		duration passed = evaluate_passed_pause(sv, need, needed->longest.length);
+		ret->shared = longer_pause(ret->shared, (struct pause){passed, needed->longest.cause});
+		if (is_detector(sv, need))
+			ret->detector = longer_pause(ret->detector, needed->longest);
+	}
+	if (w->detected.length)
+		w->longest = longer_pause(w->longest, pause_after_detector(w->detected, ret->detector));
+	w->longest = longer_pause(w->longest, ret->shared);
+}
+
+/* ---- all services ---- */
+
+/* `due` is a bitmap of services, by their position in needs.order. */
+static void make_due(const struct state *s, uint32_t service, uint64_t *due)
+{
+	uint32_t at = s->engine->needs.position[service];
+
+	if (is_followed(s, service))
+		due[at / 64] |= (uint64_t)1 << at % 64;
+}
+
+/* Dependents that come earlier only need the service to start, and get no pause from it. */
+static void make_dependents_due(const struct state *s, uint32_t service, uint64_t *due)
+{
+	const struct needs *n = &s->engine->needs;
+
+	for (uint32_t i = n->first_dependent[service]; i < n->first_dependent[service + 1]; i++)
+		if (n->position[n->dependents[i]] > n->position[service])
+			make_due(s, n->dependents[i], due);
+}
+
+void find_passed_pauses(const struct state *s, const struct population *p, bool idle,
                         struct passed_pauses *ret)
 {
-	struct writers *all = find_writers(e, population, n, idle);
+	struct engine *e = s->engine;
+	const uint32_t nservices = s->model->nservices, words = nservices / 64 + 1;
+	CLEANUP(free_pointer) struct writers *all = xcalloc(nservices + 1ul, sizeof(*all));
+	CLEANUP(free_pointer) uint64_t *due = xcalloc(words, sizeof(*due));
+	CLEANUP(vec_release) troubled_list troubled = {0};
 
-	for (uint32_t i = 0; i < e->model->nservices; i++) {
-		uint32_t service = e->needs.order[i];
-		const struct service *sv = &e->model->services[service];
-		struct writers *w = &all[service];
-
+	for (uint32_t service = 0; service < nservices; service++)
 		ret[service] = (struct passed_pauses){{0, service}, {0, service}};
-		for (uint32_t k = 0; k < sv->nneeds; k++) {
-			const struct writers *needed = &all[sv->needs[k].service];
+	list_troubled(s, p, &troubled);
+	VEC_EACH(t, &troubled) {
+		transition_id at = idle ? transition_steady(e, t->at) : t->at;
 
-			struct pause passed = {
-				evaluate_passed_pause(sv, &sv->needs[k], needed->longest.length),
-				needed->longest.cause,
-			};
-
-			if (needed->any)
-				ret[service].shared = longer_pause(ret[service].shared, passed);
-			if (needed->any && is_detector(sv, &sv->needs[k]))
-				ret[service].detector = longer_pause(ret[service].detector, needed->longest);
-		}
-		if (w->detected.length)
-			w->longest = longer_pause(w->longest,
-			                          pause_after_detector(w->detected, ret[service].detector));
-		w->longest = longer_pause(w->longest, ret[service].shared);
+		add_writers(&all[t->service], t, transition_outcome(e, at));
+		make_due(s, t->service, due);
 	}
-	free(all);
+	for (uint32_t word = 0; word < words; word++)
+		while (due[word]) {
+			uint32_t service = e->needs.order[word * 64 + (uint32_t)__builtin_ctzll(due[word])];
+
+			due[word] &= due[word] - 1;
+			receive_pauses(s->model, service, all, &ret[service]);
+			if (all[service].longest.length)
+				make_dependents_due(s, service, due);
+		}
 }
 
 /* ---- the cache of a state ---- */
@@ -164,8 +199,8 @@ static const struct passed_pauses *get_passed_pauses(const struct state *s, bool
 	if (!c)
 		c = keeper->pause_cache = xcalloc(1, sizeof(*c));
 	if (!c->pauses[idle]) {
-		c->pauses[idle] = xcalloc(s->model->nservices, sizeof(*c->pauses[idle]));
-		find_passed_pauses(s->engine, s->population.at, s->population.len, idle, c->pauses[idle]);
+		c->pauses[idle] = xmalloc((uint64_t)s->model->nservices * sizeof(*c->pauses[idle]));
+		find_passed_pauses(s, &s->population, idle, c->pauses[idle]);
 	}
 	return c->pauses[idle];
 }

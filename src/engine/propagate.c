@@ -88,7 +88,8 @@ void propagation_undo(struct state *s, const struct step_record *r)
 			local_needs_recount(s, v);
 		if (service_answers_refresh(s, v))
 			for (uint32_t i = n->first_dependent[v]; i < n->first_dependent[v + 1]; i++)
-				limits_refresh(s, n->dependents[i]);
+				if (is_followed(s, n->dependents[i]))
+					limits_refresh(s, n->dependents[i]);
 	}
 	vec_clear(&s->local_changes);
 }
@@ -99,16 +100,17 @@ void state_change_engine(struct state *s, struct engine *to, const transition_id
 	s->cells = NULL;
 	free(s->answer_counts);
 	s->answer_counts = NULL;
+	find_outermost_domains(to);
 	s->engine = to;
 	s->model = to->model;
 	s->on = NULL;
-	vec_clear(&s->population);
+	population_release(&s->population);
 	if (!at)
 		return;
 	limits_make_room(s);
 	for (uint32_t g = 0; g < s->model->nshards; g++) {
 		s->at[g] = at[g];
-		count_shard_in_transition(s, at[g]);
+		population_add(&s->population, at[g]);
 		count_answers(s, state_service_of(s, g), at[g], 1);
 	}
 	limits_recompute(s);

@@ -37,11 +37,10 @@ void step_record_release(struct state *s, struct step_record *r)
 /* Copies the transitions from a state without its history. NULL means the healthy state. */
 static void copy_transitions(struct state *s, const struct state *from)
 {
-	for (size_t i = 0; i < s->population.len; i++)
-		s->population.at[i] = 0;
+	population_release(&s->population);
 	for (uint32_t g = 0; g < s->model->nshards; g++) {
 		s->at[g] = from ? from->at[g] : evaluate_healthy(s->engine, g);
-		count_shard_in_transition(s, s->at[g]);
+		population_add(&s->population, s->at[g]);
 	}
 	if (s->engine->needs.any)
 		limits_copy(s, from ? from : s->engine->start);
@@ -49,6 +48,7 @@ static void copy_transitions(struct state *s, const struct state *from)
 
 void reset_to_healthy(struct state *s)
 {
+	state_follow(s, NULL, 0);
 	if (s->engine != s->origin)
 		state_change_engine(s, s->origin, NULL);
 	repairs_release(s->repairs);
@@ -70,6 +70,7 @@ static struct state *state_alloc(struct engine *e)
 	const struct model *m = e->model;
 	struct state *s = xcalloc(1, sizeof(*s));
 
+	find_outermost_domains(e);
 	s->engine = s->origin = e;
 	s->model = m;
 	s->mark = xcalloc(m->ndomains + m->nshared, sizeof(*s->mark));
@@ -153,7 +154,7 @@ struct engine *state_first_engine(const struct state *s)
 	return s->origin;
 }
 
-struct state *copy_for_trial(const struct state *from, const bool *followed)
+struct state *copy_for_trial(const struct state *from)
 {
 	const struct step_record *last = from->position ? &from->history.at[from->position - 1]
 	                                                : NULL;
@@ -161,13 +162,47 @@ struct state *copy_for_trial(const struct state *from, const bool *followed)
 	size_t n = last ? last->unsettled.len : from->unsettled_at_start.len;
 	struct state *s = copy_without_history(from);
 
-	s->followed = followed;
 	for (size_t i = 0; i < n; i++)
 		vec_push(&s->unsettled_at_start, unsettled[i]);
 	return s;
 }
 
+/* ---- steps for some services ---- */
+
+static void follow_service(struct state *s, uint32_t service)
+{
+	if (s->is_followed[service])
+		return;
+	s->is_followed[service] = true;
+	vec_push(&s->followed, service);
+}
+
+void state_follow(struct state *s, const uint32_t *services, size_t n)
+{
+	VEC_EACH(service, &s->followed)
+		s->is_followed[*service] = false;
+	vec_clear(&s->followed);
+	if (n && !s->is_followed)
+		s->is_followed = xcalloc(s->model->nservices, sizeof(*s->is_followed));
+	ARRAY_EACH(service, services, n)
+		follow_service(s, *service);
+	for (size_t i = 0; i < s->followed.len; i++) {
+		const struct service *sv = &s->model->services[s->followed.at[i]];
+
+		ARRAY_EACH(need, sv->needs, sv->nneeds)
+			follow_service(s, need->service);
+	}
+	state_changed(s);
+}
+
+const uint32_t *state_followed(const struct state *s, size_t *ret_n)
+{
+	*ret_n = s->followed.len;
+	return s->followed.at;
+}
+
 /* ---- release ---- */
+
 void impact_job_end(struct impact_job *job)
 {
 	state_free(job->shadow);
@@ -213,7 +248,8 @@ void state_free(struct state *s)
 	local_needs_release(s);
 	repairs_release(s->repairs);
 	state_changed(s); /* frees the caches */
-	free_all(s->history.at, s->population.at, s->unsettled_at_start.at, s->changed.at,
+	population_release(&s->population);
+	free_all(s->history.at, s->followed.at, s->is_followed, s->unsettled_at_start.at, s->changed.at,
 	         s->touched.at, s->affected.at, s->mark, s->gone_by_marks, s->gone, s->counts,
 	         s->events, s->eventful.at, s->at, s->cuts.at, s->slow.at, s->all_cuts.at,
 	         s->answer_counts, s->service_answers, s->limits, s->shard_scratch->unreachable.at,

@@ -110,6 +110,13 @@ struct mark_counts {
 
 struct repairs;
 
+/* The number of shards in each transition. */
+struct population {
+	VEC(uint32_t) shards;
+	/* bitmap of transitions that may be troubled; list_troubled() clears the bits of others */
+	VEC(uint64_t) unchecked;
+};
+
 struct state {
 	struct engine *origin;       /* engine of the state before its first step */
 	struct engine *engine;
@@ -147,10 +154,11 @@ struct state {
 
 	/* propagate.c */
 	transition_id *at;            /* current transition of each shard */
-	VEC(uint32_t) population;    /* number of shards by transition */
+	struct population population;
 	VEC(domain_id) changed;      /* domains whose `gone` changed in the current step */
 	struct propagation *propagation; /* of the current step */
-	const bool *followed;        /* [nservices] services whose shards move, or NULL for all */
+	VEC(uint32_t) followed;      /* services whose shards move; empty for all: see state_follow() */
+	bool *is_followed;           /* [nservices] the same as flags; NULL before the first list */
 
 	struct repairs *repairs;     /* repair.c: what they did; NULL before the first one */
 
@@ -180,6 +188,11 @@ static inline uint32_t state_service_of(const struct state *s, uint32_t shard)
 	return s->engine->shard_classes.all.at[s->engine->shard_classes.of_shard[shard]].service;
 }
 
+static inline bool is_followed(const struct state *s, uint32_t service)
+{
+	return !s->followed.len || s->is_followed[service];
+}
+
 /* Returns a new healthy state. Evaluates the services in the order of their dependencies. */
 struct state *compute_healthy_state(struct engine *e);
 /* Discards the undo data of a step. The step is then undone by replaying the previous ones. */
@@ -197,11 +210,33 @@ void reset_to_healthy(struct state *s);
  */
 struct step_record *state_apply_actions(struct state *s, enum effect *effects);
 void state_end(struct state *s, enum effect *effects);
+/* Returns a copy without history, for trial steps. */
+struct state *copy_for_trial(const struct state *from);
+
+/* ---- troubled.c ---- */
+
 /*
- * Returns a copy without history, for trial steps. If `followed` is not NULL, only shards of these
- * services ([nservices], borrowed) move on the copy. Their dependencies must be included.
+ * Shards are calm if they accept writes and reads without a pause, no replica waits or is stopped,
+ * and an empty step would change nothing. All others are troubled.
  */
-struct state *copy_for_trial(const struct state *from, const bool *followed);
+struct troubled { transition_id at; uint32_t service, nshards; };
+typedef VEC(struct troubled) troubled_list;
+/*
+ * Appends the transitions with troubled shards of followed services, in ascending order. A calm one
+ * is included as long as the engine doesn't know that it is settled.
+ */
+void list_troubled(const struct state *s, const struct population *p, troubled_list *ret);
+/* Makes room for a transition. */
+void population_extend(struct population *p, transition_id at);
+static inline void population_add(struct population *p, transition_id at)
+{
+	if (at >= p->shards.len)
+		population_extend(p, at);
+	if (!p->shards.at[at]++)
+		p->unchecked.at[at / 64] |= (uint64_t)1 << at % 64;
+}
+void population_copy(struct population *to, const struct population *from);
+void population_release(struct population *p);
 
 /* ---- marks.c ---- */
 
@@ -384,10 +419,15 @@ void propagation_undo(struct state *s, const struct step_record *r);
 /* ---- next_transition.c ---- */
 
 void set_shard_transition(struct state *s, uint32_t service, uint32_t g, transition_id at);
-void count_shard_in_transition(struct state *s, transition_id at);
 
 /* ---- pauses.c ---- */
 
+/*
+ * Finds the pauses that each service gets from its dependencies, [nservices], if its shards are in
+ * these transitions. `idle` finds the pauses of a following step without actions instead.
+ */
+void find_passed_pauses(const struct state *s, const struct population *p, bool idle,
+                        struct passed_pauses *ret);
 /* Returns the same as state_passed_pauses(), but for a following step without actions. */
 const struct passed_pauses *state_idle_pauses(const struct state *s);
 /* Returns what a step between two states of one engine passes to a service. */

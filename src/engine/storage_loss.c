@@ -21,14 +21,6 @@ void add_storage_loss(struct outcome *o, const struct outcome *storage)
 	o->lost_for_good |= storage->lost_for_good;
 }
 
-static bool some_service_has_storage(const struct model *m)
-{
-	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv->sem.data_in == DATA_IN_NEEDS && sv->nneeds)
-			return true;
-	return false;
-}
-
 /* Adds the losses of a service's storage to its own. Returns whether these became worse. */
 static bool inherit_losses(const struct model *m, uint32_t service, struct outcome *losses)
 {
@@ -48,11 +40,11 @@ struct outcome *find_storage_losses(const struct state *s)
 {
 	const struct model *m = s->model;
 
-	if (!some_service_has_storage(m))
+	if (!s->engine->needs.storage)
 		return NULL;
 	struct outcome *losses = xcalloc(m->nservices, sizeof(*losses));
-	for (transition_id at = 0; at < s->population.len; at++)
-		if (s->population.at[at])
+	for (transition_id at = 0; at < s->population.shards.len; at++)
+		if (s->population.shards.at[at])
 			add_storage_loss(&losses[transition_class(s->engine, at)->service],
 			                 transition_outcome(s->engine, at));
 	/* dependencies come first, except perhaps within a cycle of the mode `start` */

@@ -37,8 +37,8 @@ static void summarize(const struct state *s)
 	if (s->summaries)
 		return;
 	cache->summaries = xcalloc(all + 1ul, sizeof(*cache->summaries));
-	for (size_t i = 0; i < s->population.len; i++) {
-		if (!s->population.at[i])
+	for (size_t i = 0; i < s->population.shards.len; i++) {
+		if (!s->population.shards.at[i])
 			continue;
 		const uint32_t service = transition_class(e, (transition_id)i)->service;
 		const struct outcome *storage = s->answer_counts ? state_storage_loss(s, service) : NULL;
@@ -47,8 +47,8 @@ static void summarize(const struct state *s)
 		if (storage)
 			add_storage_loss(&o, storage);
 		stop_with_shard(&o, state_stopping_shard(s, service));
-		summary_add(&cache->summaries[service], &o, s->population.at[i]);
-		summary_add(&cache->summaries[all], &o, s->population.at[i]);
+		summary_add(&cache->summaries[service], &o, s->population.shards.at[i]);
+		summary_add(&cache->summaries[all], &o, s->population.shards.at[i]);
 	}
 	if (s->answer_counts)
 		include_waiting_time(s, cache->summaries);

@@ -13,12 +13,15 @@ void fleet_failure_init(struct fleet_failure *f, const struct odds *o)
 {
 	*f = (struct fleet_failure){.trial = {.a = o->a}};
 	f->failed = xcalloc(o->model->ndomains + 1, sizeof(*f->failed));
+	f->limits_at_start = xcalloc(o->model->nservices + 1ul, sizeof(*f->limits_at_start));
+	for (uint32_t service = 0; service < o->model->nservices; service++)
+		f->limits_at_start[service] = trial_dependency_limits(&f->trial, service);
 }
 
 void fleet_failure_release(struct fleet_failure *f)
 {
 	failure_trial_release(&f->trial);
-	free(f->failed);
+	free_all(f->failed, f->limits_at_start);
 }
 
 /* Sets or clears `failed` for all domains in the failed places. */
@@ -51,15 +54,13 @@ static void count_in_service(struct fleet_failure *f, uint32_t service, uint8_t 
 {
 	const struct analysis *a = f->trial.a;
 	const struct service *sv = &a->model->services[service];
-	const place_list nothing = {0};
 	uint8_t limits = trial_dependency_limits(&f->trial, service);
 	/*
 	 * all shards can be affected: by networks, by domains that fail with all their children, or by
 	 * a dependency that fails
 	 */
-	bool whole =
-		trial_must_simulate(&f->trial, service) || a->has_inner ||
-		(sv->nneeds && limits != evaluate_needed(f->trial.a, &nothing, service, NULL).limits);
+	bool whole = trial_must_simulate(&f->trial, service) || a->has_inner ||
+	             limits != f->limits_at_start[service];
 
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
 		const struct placement_class *fp = placement_class_of(a, g);

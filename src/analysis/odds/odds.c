@@ -25,6 +25,7 @@ struct odds *odds_new(struct analysis *a, uint64_t seed)
 	o->a = a;
 	o->model = m;
 	o->seed = seed;
+	o->budget.limit = a->work_limit;
 	o->availability = arena_alloc(&o->arena, nplaces * sizeof(*o->availability));
 	for (place_id p = 0; p < nplaces; p++)
 		o->availability[p] = availability_of(m, p);
@@ -146,8 +147,8 @@ static bool is_negligible(double residual, const struct shard_odds *odds)
 	return true;
 }
 
-void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal, enum target target,
-                 struct shard_answer *ret)
+bool answer_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
+                     enum target target, struct shard_answer *ret)
 {
 	double residual = residual_of_shard(o, service, shard);
 	/* by the locations of the shard, except for the effects that the residual limits */
@@ -155,17 +156,15 @@ void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
 	const struct exact_shard *s;
 
 	*ret = (struct shard_answer){.odds = {.broken = {1, 1, 1}}};
-	if (work_spend(o->a->work_limit, WORK_UNITS / 64))
-		/* only compute bounds from now on, and return known results */
-		o->budget.spent = MAX_ODDS_WORK;
+	must_stop(&o->budget, WORK_UNITS / 64); /* then there are only bounds and known results */
 	if (!decided || residual > 0) {
 		s = exact_shard_by_places(o, service, shard);
 		if (s && exact_shard_answer(o, s, shard, pivotal, target, ret))
-			return;
+			return true;
 	}
 	if (decided && answer_exactly(o, service, shard, false, pivotal, target, ret)) {
 		if (residual <= 0 || is_negligible(residual, &ret->odds))
-			return;
+			return true;
 	} else if (decided && answer_exactly(o, service, shard, true, false, TARGET_WRITES, ret)) {
 		const double *added = dependency_bounds(o, service);
 
@@ -180,6 +179,14 @@ void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
 	}
 	ret->pivotal = NULL;
 	ret->by_sets = false;
+	return false;
+}
+
+void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal, enum target target,
+                 struct shard_answer *ret)
+{
+	if (answer_or_bound(o, service, shard, pivotal, target, ret))
+		return;
 	simulate_shard(o, service, shard, &ret->odds);
 	ret->odds.exact = !memcmp(ret->odds.broken, ret->odds.at_least, sizeof(ret->odds.broken));
 }

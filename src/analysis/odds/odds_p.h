@@ -54,7 +54,10 @@ static inline double random_fraction(struct random *r)
 /* ---- limits ---- */
 
 /* Work done so far, in arithmetic operations. The limit takes some seconds. */
-struct work_budget { uint64_t spent; };
+struct work_budget {
+	uint64_t spent;
+	struct work_limit *limit; /* may be NULL */
+};
 #define MAX_ODDS_WORK ((uint64_t)1 << 33)
 #define REPLICA_WORK 32u   /* to evaluate a shard, per replica */
 
@@ -64,6 +67,18 @@ static inline bool spend_work(struct work_budget *b, uint64_t work)
 	if (work > MAX_ODDS_WORK || b->spent + work > MAX_ODDS_WORK)
 		return false;
 	b->spent += work;
+	return true;
+}
+
+/*
+ * Counts work that spend_work() has granted while it is done, in evaluated replicas. Returns
+ * whether it has to stop, because of the time limit or Ctrl-C. Nothing is granted after that.
+ */
+static inline bool must_stop(struct work_budget *b, uint64_t replicas)
+{
+	if (!work_spend(b->limit, replicas))
+		return false;
+	b->spent = MAX_ODDS_WORK;
 	return true;
 }
 
@@ -122,6 +137,9 @@ struct shard_answer {
 /* `ret` is valid until the next call. */
 void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal, enum target target,
                  struct shard_answer *ret);
+/* The same without random samples, which only narrow bounds. Returns false for bounds. */
+bool answer_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
+                     enum target target, struct shard_answer *ret);
 /*
  * Returns the sets of locations of a shard, valid until the next call. Returns NULL if there are
  * too many, or if the budget is used up.
@@ -133,6 +151,7 @@ const struct exact_shard *odds_find_shard(struct odds *o, uint32_t shard);
 struct fleet_failure {
 	struct failure_trial trial; /* trial.failed has the failed places; change it between calls */
 	bool *failed;             /* [domain] scratch; false between calls */
+	uint8_t *limits_at_start; /* [service] from its dependencies */
 };
 void fleet_failure_init(struct fleet_failure *f, const struct odds *o);
 void fleet_failure_release(struct fleet_failure *f);
@@ -212,6 +231,7 @@ struct dependencies {
 	bool listed, few, has_bounds, has_residual;
 	double most[TARGETS]; /* see dependency_bounds() */
 	double residual;      /* see residual_of_dependencies() */
+	uint64_t replicas;
 	uint32_t n;
 	domain_id at[MAX_LOCATIONS];
 	/* [set] limits for the service with these locations down: see evaluate_dependency_limits() */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/odds/odds_p.h"
+#include "base/intern.h"
 
 /* ---- the probability that any shard is broken, from random samples ---- */
 
@@ -21,6 +22,10 @@ struct fleet_simulation {
 	uint32_t n;         /* number of samples */
 	double *sets; /* [cause][set] for the shard `sets_shard`: probabilities before each cause */
 	uint32_t sets_shard;
+	/* The samples of the current estimate. Most are one of a few failures, such as of a zone. */
+	struct strings *samples;
+	struct table index; /* into `counts`, by str_id */
+	VEC(struct shard_counts { uint32_t broken[TARGETS]; }) counts;
 };
 
 /* ---- a broken shard ---- */
@@ -124,7 +129,7 @@ static void pick_shards(struct fleet_simulation *f, const struct fleet_sums *sum
 		                         g < f->o->model->nshards; g++) {
 			struct shard_answer answer;
 
-			odds_answer(f->o, model_service_of(f->o->model, g), g, false, target, &answer);
+			answer_or_bound(f->o, model_service_of(f->o->model, g), g, false, target, &answer);
 			if (!answer.by_sets || answer.odds.broken[target] <= 0)
 				continue;
 			last = g;
@@ -143,11 +148,20 @@ static void pick_shards(struct fleet_simulation *f, const struct fleet_sums *sum
 
 /* ---- samples ---- */
 
+static void forget_samples(struct fleet_simulation *f)
+{
+	strings_free(f->samples);
+	f->samples = NULL;
+	table_release(&f->index);
+	vec_free(&f->counts);
+}
+
 /*
  * Draws the failures of all places that aren't drawn yet, and counts the broken shards. See
- * count_broken_shards() for `targets` and `most`.
+ * count_broken_shards() for `targets` and `most`, which must stay the same until forget_samples().
+ * Returns false if the work has to stop.
  */
-static void take_sample(struct fleet_simulation *f, uint8_t targets, uint32_t most,
+static bool take_sample(struct fleet_simulation *f, uint8_t targets, uint32_t most,
                         uint32_t ret_shards[TARGETS])
 {
 	place_list *failed = &f->failure.trial.failed;
@@ -162,7 +176,18 @@ static void take_sample(struct fleet_simulation *f, uint8_t targets, uint32_t mo
 		if (down)
 			vec_push(failed, p);
 	}
-	count_broken_shards(&f->failure, targets, most, ret_shards);
+	if (!f->samples)
+		f->samples = strings_new();
+	str_id id = str_intern(f->samples, (const char *)failed->at, failed->len * sizeof(*failed->at));
+	uint32_t at = table_find_or_add(&f->index, id, (uint32_t)f->counts.len);
+	uint64_t work = f->failing.len;
+	if (at == f->counts.len) {
+		vec_push(&f->counts, (struct shard_counts){{0}});
+		count_broken_shards(&f->failure, targets, most, f->counts.at[at].broken);
+		work += f->o->model->nreplicas;
+	}
+	memcpy(ret_shards, f->counts.at[at].broken, sizeof(f->counts.at[at].broken));
+	return !must_stop(&f->o->budget, work);
 }
 
 /*
@@ -175,6 +200,7 @@ static bool sample_broken(struct fleet_simulation *f, const struct fleet_sums *s
 	CLEANUP(free_pointer) uint32_t *picks = xcalloc(f->n, sizeof(*picks));
 	uint32_t i = 0;
 
+	forget_samples(f);
 	pick_shards(f, sums, target, sum, picks);
 	for (; i < f->n; i++) {
 		const struct exact_shard *s = odds_find_shard(f->o, picks[i]);
@@ -183,7 +209,8 @@ static bool sample_broken(struct fleet_simulation *f, const struct fleet_sums *s
 		if (!s)
 			break;
 		draw_broken(f, s, picks[i], target);
-		take_sample(f, (uint8_t)(1u << target), UINT32_MAX, shards);
+		if (!take_sample(f, (uint8_t)(1u << target), UINT32_MAX, shards))
+			break;
 		*ret_broken += shards[target] ? 1.0 / shards[target] : 0;
 	}
 	return i == f->n;
@@ -210,8 +237,10 @@ static void simulate_frequent(struct fleet_simulation *f, uint8_t targets, doubl
 
 	/* finding the first broken shard takes about this part of a full pass */
 	f->n = affordable_fleet_samples(f, f->o->model->nreplicas / (1 + least_sum));
+	forget_samples(f);
 	for (uint32_t i = 0; i < f->n; i++) {
-		take_sample(f, targets, 1, shards);
+		if (!take_sample(f, targets, 1, shards))
+			return;
 		for (enum target t = 0; t < TARGETS; t++)
 			broken[t] += shards[t] > 0;
 	}
@@ -280,6 +309,7 @@ void simulate_fleet(struct odds *o, const struct fleet_sums *sums,
 	f.drawn = xcalloc(nplaces + 1, sizeof(*f.drawn));
 	f.down = xcalloc(nplaces + 1, sizeof(*f.down));
 	simulate_targets(&f, sums, ret);
+	forget_samples(&f);
 	fleet_failure_release(&f.failure);
 	free_all(f.failing.at, f.drawn, f.down, f.sets);
 }

@@ -65,6 +65,7 @@ struct shard_simulation {
 	const place_list *places; /* places that may fail */
 	/* [place][m] probability that at least m of this place and the later ones fail */
 	double (*at_least_failing)[3];
+	bool stopped; /* by the work limit: the samples are incomplete */
 };
 
 /* Draws at least two failed places. */
@@ -92,6 +93,8 @@ static void add_outcome(struct shard_simulation *s, double weight, double sums[T
 
 	for (enum target t = 0; t < TARGETS; t++)
 		sums[t] += target_holds(t, &o) ? 0 : weight;
+	s->stopped = must_stop(&s->o->budget, 1 + s->trial.evaluated);
+	s->trial.evaluated = 0;
 }
 
 /* Adds the results of all states with at most one failed place. */
@@ -103,7 +106,7 @@ static void add_single_failures(struct shard_simulation *s, double sums[TARGETS]
 		none *= s->o->availability[s->places->at[i]].up;
 	vec_clear(&s->trial.failed);
 	add_outcome(s, none, sums);
-	for (size_t i = 0; i < s->places->len; i++) {
+	for (size_t i = 0; i < s->places->len && !s->stopped; i++) {
 		struct availability v = s->o->availability[s->places->at[i]];
 
 		vec_clear(&s->trial.failed);
@@ -162,11 +165,11 @@ void simulate_shard(struct odds *o, uint32_t service, uint32_t shard, struct sha
 			s.at_least_failing[i][m] = v.down * later[m - 1] + v.up * later[m];
 	}
 	add_single_failures(&s, single);
-	for (uint32_t i = 0; i < n && s.at_least_failing[0][2] > 0; i++) {
+	for (uint32_t i = 0; i < n && s.at_least_failing[0][2] > 0 && !s.stopped; i++) {
 		draw_failures(&s, &r);
 		add_outcome(&s, 1, hits);
 	}
-	for (enum target t = 0; t < TARGETS; t++) {
+	for (enum target t = 0; t < TARGETS && !s.stopped; t++) {
 		double low, high, several = s.at_least_failing[0][2];
 
 		find_interval(hits[t], n, &low, &high);

@@ -4,7 +4,6 @@
 
 #include "analysis/suggest/suggest_p.h"
 #include "model/machines.h"
-#include "model/names.h"
 
 /* ---- possible destinations ---- */
 
@@ -19,9 +18,10 @@ static void classify_destinations(struct destinations *h, const struct service *
 	uint32_t nclasses = 1;
 	CLEANUP(table_release) struct table known = {0};
 
-	for (uint32_t s = 0; s < m->nshared && requires_shared_domains(sv); s++)
-		for (uint32_t i = 0; i < m->shared[s].nmembers; i++)
-			traits[m->shared[s].members[i]] += hash_mix(s + 1);
+	if (requires_shared_domains(sv))
+		for (uint32_t s = 0; s < m->nshared; s++)
+			for (uint32_t i = 0; i < m->shared[s].nmembers; i++)
+				traits[m->shared[s].members[i]] += hash_mix(s + 1);
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		const struct domain *dom = &m->domains[d];
 
@@ -97,13 +97,10 @@ struct destinations *destinations_new(const struct bare_topology *t, const struc
 	h->replicas_inside = arena_alloc(&h->arena, n * sizeof(*h->replicas_inside));
 	h->class = arena_alloc(&h->arena, n * sizeof(*h->class));
 	memcpy(h->at_level, at_level, sizeof(h->at_level));
-	for (domain_id d = 0; d < n; d++)
-		h->excluded[d] = t->gone[d] != 0;
 	/* a replica in an unknown domain would have no known location */
+	for (domain_id d = 0; d < n; d++)
+		h->excluded[d] = t->gone[d] || t->unknown[d];
 	const struct model *m = &t->model;
-	for (domain_id d = 1; d < m->ndomains; d++)
-		if (is_unknown_domain(m, d))
-			memset(h->excluded + d, true, m->domains[d].end - d);
 	if (machines) {
 		/* machines that the service can't use are excluded */
 		enum machine_use *uses = machine_uses(machines->machines, machines->service);

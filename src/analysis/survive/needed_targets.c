@@ -77,15 +77,20 @@ static uint8_t targets_needed(const struct need *need, uint8_t targets)
 	return needed;
 }
 
-bool needs_survive(struct analysis *a, uint32_t service, enum target target,
-                   const struct survive_goal *goal)
+/*
+ * Calls `visit` for each direct or indirect dependency that may not keep what `target` needs, with
+ * the targets in question as bits. Returns whether a visit has returned true, which ends it.
+ */
+typedef bool weak_need_fn(struct analysis *a, uint32_t needed, uint8_t targets,
+                          const struct survive_goal *goal, void *context);
+
+static bool visit_weak_needs(struct analysis *a, uint32_t service, enum target target,
+                             const struct survive_goal *goal, weak_need_fn *visit, void *context)
 {
 	struct survive_goal any_shard = *goal;
 	CLEANUP(vec_release) service_list services = {0};
 	CLEANUP(free_pointer) uint8_t *needed = xcalloc(a->model->nservices, sizeof(*needed));
 
-	if (a->partitioned || needs_are_limited(a, service))
-		return false;
 	any_shard.min_replicas = 0; /* exempts shards of this service only */
 	memset(any_shard.targets, true, sizeof(any_shard.targets));
 	list_needed(a, service, &services);
@@ -94,11 +99,79 @@ bool needs_survive(struct analysis *a, uint32_t service, enum target target,
 	for (size_t i = services.len; i-- > 0;) {
 		uint32_t s = services.at[i];
 		const struct service *sv = &a->model->services[s];
+		uint8_t weak = s == service ? 0 : needed[s] & ~known_surviving_targets(a, s, &any_shard);
 
-		if (s != service && needed[s] & ~known_surviving_targets(a, s, &any_shard))
-			return false;
+		if (weak && visit(a, s, weak, &any_shard, context))
+			return true;
 		ARRAY_EACH(need, sv->needs, sv->nneeds)
 			needed[need->service] |= targets_needed(need, needed[s]);
 	}
+	return false;
+}
+
+static bool accept_first(struct analysis *a, uint32_t needed, uint8_t targets,
+                         const struct survive_goal *goal, void *context)
+{
+	(void)a, (void)needed, (void)targets, (void)goal, (void)context;
 	return true;
+}
+
+bool needs_survive(struct analysis *a, uint32_t service, enum target target,
+                   const struct survive_goal *goal)
+{
+	return !a->partitioned && !needs_are_limited(a, service) &&
+	       !visit_weak_needs(a, service, target, goal, accept_first, NULL);
+}
+
+/* ---- the failures that are known to break a dependency ---- */
+
+struct dependent { uint32_t service; enum target target; };
+
+/* Returns whether these failures stop a shard of the service, and its dependencies limit it. */
+static bool stops_dependent(struct failure_trial *t, const struct dependent *d)
+{
+	const struct service *sv = &t->a->model->services[d->service];
+	uint8_t limits = trial_dependency_limits(t, d->service);
+
+	if (!limits)
+		return false;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct outcome o = trial_outcome(t, shard, limits);
+
+		if (holds_at_start(t->a, shard, d->target) && !target_holds(d->target, &o))
+			return true;
+	}
+	return false;
+}
+
+/* Tries the failures that break the first shard of a dependency. */
+static bool try_counterexamples(struct analysis *a, uint32_t needed, uint8_t targets,
+                                const struct survive_goal *goal, void *dependent)
+{
+	const struct service *sv = &a->model->services[needed];
+	CLEANUP(failure_trial_release) struct failure_trial trial = {.a = a};
+	struct survival s;
+	bool stops = false;
+
+	if (!sv->nshards)
+		return false;
+	analysis_survive(a, analysis_class_of(a, sv->first_shard), goal, &s);
+	for (enum target t = 0; t < TARGETS && !stops; t++) {
+		if (!(targets >> t & 1) || s.holds[t])
+			continue;
+		vec_clear(&trial.failed);
+		add_counterexample_places(a, sv->first_shard, &s.broken_by[t], 0, &trial.failed);
+		stops = stops_dependent(&trial, dependent);
+	}
+	a->work += trial.evaluated * TRIAL_COST;
+	return stops;
+}
+
+bool is_stopped_with_a_need(struct analysis *a, uint32_t service, enum target target,
+                            const struct survive_goal *goal)
+{
+	struct dependent dependent = {service, target};
+
+	return !a->start && !must_simulate(a, service) && !needs_are_limited(a, service) &&
+	       visit_weak_needs(a, service, target, goal, try_counterexamples, &dependent);
 }

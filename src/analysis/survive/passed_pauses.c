@@ -51,7 +51,7 @@ static bool find_longest_pause(struct analysis *a, uint32_t service,
                                const struct survive_goal *goal, struct needed_pause *ret)
 {
 	CLEANUP(free_pointer)
-	struct needed_pause *pauses = xcalloc(a->model->nservices, sizeof(*pauses));
+	struct needed_pause *pauses = xmalloc((uint64_t)a->model->nservices * sizeof(*pauses));
 	struct survive_goal any_shard = *goal;
 	CLEANUP(vec_release) service_list services = {0};
 	bool possible = true;
@@ -67,8 +67,9 @@ static bool find_longest_pause(struct analysis *a, uint32_t service,
 		if (s != service && possible)
 			pauses[s] = own_pause(a, s, &any_shard);
 		ARRAY_EACH(need, sv->needs, sv->nneeds) {
+			if (need->mode == NEED_START) /* not in the list, and passes no pause on */
+				continue;
 			struct needed_pause needed = pauses[need->service];
-
 			needed.length = evaluate_passed_pause(sv, need, needed.length);
 			if (!needed.length)
 				continue;

@@ -39,23 +39,41 @@ bool analysis_needs_simulation(const struct analysis *a, uint32_t service,
 
 #define MAX_STEP_FAILURES 2048u /* failures in a step; each is a recursion */
 
-/*
- * Lists the places whose failure can take down a replica of the service or its dependencies. After
- * a repair, replicas can be anywhere.
- */
-static void add_candidates(struct failure_sequence *q)
+/* After a repair, replicas can be anywhere, and all services compete for room. */
+static void begin_with_all_services(struct failure_sequence *q)
+{
+	const struct model *m = q->a->model;
+
+	for (place_id p = 1; p < m->ndomains + m->nshared; p++)
+		if (place_can_fail(q->a, p))
+			vec_push(&q->candidates, p);
+	q->step_cost = q->a->step_cost;
+	state_follow(q->state, NULL, 0);
+}
+
+/* Only the service and its dependencies matter, and the places that can take down their replicas. */
+static void begin_with_dependencies(struct failure_sequence *q)
 {
 	const struct model *m = q->a->model;
 	CLEANUP(vec_release) service_list services = {0};
+	uint64_t replicas = 0;
 
-	if (q->goal->repairs) {
-		for (place_id p = 1; p < m->ndomains + m->nshared; p++)
-			if (place_can_fail(q->a, p))
-				vec_push(&q->candidates, p);
-		return;
-	}
 	list_needed(q->a, q->service, &services);
 	places_around_services(q->a, NULL, &services, &q->candidates);
+	state_follow(q->state, &q->service, 1);
+	size_t n;
+	const uint32_t *followed = state_followed(q->state, &n);
+	ARRAY_EACH(service, followed, n) {
+		const struct service *sv = &m->services[*service];
+
+		replicas += m->first_replica[sv->first_shard + sv->nshards] -
+		            m->first_replica[sv->first_shard];
+	}
+	/* a partition has an effect on the counts of all services */
+	if (q->a->partitioned || (q->a->has_networks && requires_shared(q->goal)))
+		q->step_cost = q->a->step_cost;
+	else
+		q->step_cost = cost_of_step(replicas, n > 1 ? n : 0);
 }
 
 /*
@@ -110,8 +128,8 @@ static bool apply_step(struct failure_sequence *q, uint32_t step)
 	action_list chosen = q->step;
 	size_t failed = q->failed.len;
 
-	q->evaluated += q->a->step_cost;
-	q->gave_up |= q->evaluated > q->max_evaluated || work_spend(q->a->work_limit, q->a->step_cost);
+	q->evaluated += q->step_cost;
+	q->gave_up |= q->evaluated > q->max_evaluated || work_spend(q->a->work_limit, q->step_cost);
 	if (q->gave_up)
 		return false;
 	for (size_t i = 0; i < chosen.len && chosen.at[i].place != NO_PLACE; i++)
@@ -152,16 +170,21 @@ static uint64_t find_limit(const struct analysis *a)
 bool simulate_sequence(struct failure_sequence *q)
 {
 	assert(q->goal->nsteps > 0);
-	q->state = state_at_start(q->a);
+	q->state = q->a->scratch ? q->a->scratch : state_at_start(q->a);
+	q->a->scratch = NULL;
 	q->max_evaluated = find_limit(q->a);
 	q->nsimulated = q->nsimulated ? q->nsimulated : q->goal->nsteps;
-	add_candidates(q);
+	if (q->goal->repairs)
+		begin_with_all_services(q);
+	else
+		begin_with_dependencies(q);
 	memcpy(q->irrelevant, q->a->nfailable, sizeof(q->irrelevant));
 	for (size_t i = 0; i < q->candidates.len; i++)
 		q->irrelevant[level_index(place_level(q->a->model, q->candidates.at[i]))]--;
 	bool ended = choose_term(q, 0, 0);
 	q->a->work += q->evaluated * TRIAL_COST;
-	state_free(q->state);
+	state_free(q->a->scratch); /* of a search during a visit */
+	q->a->scratch = q->state;
 	free_all(q->candidates.at, q->failed.at, q->step.at);
 	return ended;
 }

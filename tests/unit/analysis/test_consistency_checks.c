@@ -96,7 +96,7 @@ static void state__is_looked_through(void **state)
 	FINDS(state_check(s), s->gone[3], GONE_DOWN);
 	FINDS(state_check(s), s->at[0], evaluate_healthy(s->engine, 0));
 	FINDS(state_check(s), s->at[0], s->at[1]);
-	FINDS(state_check(s), s->population.at[s->at[0]], 7);
+	FINDS(state_check(s), s->population.shards.at[s->at[0]], 7);
 	FINDS(state_check(s), s->answer_counts[0].writes[ANSWER_YES], 7);
 	FINDS(state_check(s), s->position, s->history.len + 1);
 }
