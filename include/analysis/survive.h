@@ -147,5 +147,7 @@ struct cut_finder *cut_finder_new(struct analysis *a, enum target target,
 void cut_finder_free(struct cut_finder *f);
 /* The result is valid until the next call. */
 void cut_finder_shard(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);
+/* The same without `sets`. That takes no time for each set if the placement class decides them. */
+void cut_finder_count(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);
 
 #endif

@@ -105,7 +105,10 @@ static void cuts_by_shard(FILE *out, struct json *j, struct analysis *a,
 		if (!cuts_includes_shard(m, r, g))
 			continue;
 		work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
-		cut_finder_shard(finder, g, &cuts);
+		if (r->count_only)
+			cut_finder_count(finder, g, &cuts);
+		else
+			cut_finder_shard(finder, g, &cuts);
 		if (j)
 			json_shard(j, m, r, g, &cuts);
 		else if (r->count_only)
@@ -305,7 +308,10 @@ static void cuts_text(FILE *out, struct analysis *a, const struct cuts_report *r
 			if (!cuts_includes_shard(m, r, g))
 				continue;
 			work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
-			cut_finder_shard(finder, g, &cuts);
+			if (all.too_many)
+				cut_finder_count(finder, g, &cuts);
+			else
+				cut_finder_shard(finder, g, &cuts);
 			all.shards++;
 			all.broken_at_start += cuts.broken_at_start;
 			all.untried += !cuts.complete;
