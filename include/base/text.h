@@ -23,6 +23,8 @@ size_t utf8_next(const char *text, size_t len, int32_t *ret_cp);
 size_t utf8_put(int32_t cp, char out[4]);
 /* Returns the number of code points. */
 size_t utf8_count(const char *text, size_t len);
+/* Returns the number of bytes at the beginning that are ASCII. It is fast for long texts. */
+size_t ascii_length(const char *text, size_t len);
 
 /*
  * Returns whether the code point is a control character, a bidirectional control, zero-width,

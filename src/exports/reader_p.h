@@ -265,6 +265,12 @@ uint32_t inv_unordered_level(struct reader *r, struct slice name);
  * if it is part of the export.
  */
 void inv_add_label(struct reader *r, uint32_t machine, uint32_t level, struct slice value);
+/*
+ * The same for a value that the export has once for many machines. *pos begins as zero and keeps
+ * its position, because finding one takes time for the text in between.
+ */
+void inv_add_common_label(struct reader *r, uint32_t machine, uint32_t level, struct slice value,
+                          struct src_pos *pos);
 /* Adds the labels in a list such as "zone=a,rack=r1". */
 static inline void inv_add_listed_labels(struct reader *r, uint32_t machine, struct slice list)
 {

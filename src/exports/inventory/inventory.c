@@ -410,7 +410,8 @@ static bool is_label_replaced(struct reader *r, const struct found_label *label,
 	return same || natural_order(inv_copy_text(r, value), label->value) < 0;
 }
 
-void inv_add_label(struct reader *r, uint32_t machine, uint32_t level, struct slice value)
+void inv_add_common_label(struct reader *r, uint32_t machine, uint32_t level, struct slice value,
+                          struct src_pos *pos)
 {
 	struct inventory *inv = r->inv;
 
@@ -421,14 +422,21 @@ void inv_add_label(struct reader *r, uint32_t machine, uint32_t level, struct sl
 		inv->work->sources.at[r->source].located = true;
 	struct found_label *label = find_machine_label(inv, machine, level);
 	if (!label) {
+		if (!pos->line)
+			*pos = locate_text(&r->locator, value);
 		add_machine_label(inv, machine, (struct found_label){
 			.level = (uint16_t)level, .source = r->source, .value = inv_copy_text(r, value),
-			.pos = locate_text(&r->locator, value),
+			.pos = *pos,
 		});
 	} else if (is_label_replaced(r, label, value)) {
 		label->value = slice_is(value, label->value) ? label->value : inv_copy_text(r, value);
 		label->source = r->source;
 	}
+}
+
+void inv_add_label(struct reader *r, uint32_t machine, uint32_t level, struct slice value)
+{
+	inv_add_common_label(r, machine, level, value, &(struct src_pos){0});
 }
 
 /* ---- services ---- */

@@ -23,6 +23,7 @@ struct ceph_bucket {
 	struct slice kb, kb_used; /* of an OSD; empty if unknown */
 	uint64_t type_id;
 	uint32_t parent;
+	struct src_pos name_pos; /* see inv_add_common_label() */
 };
 
 /* A bucket or an OSD that is in the bucket with the index `parent`. */
@@ -89,7 +90,7 @@ static void add_levels_in_order(struct ceph_buckets *b)
  * Sets the location of an OSD. Its host is also set with inv_set_host(), because other exports know
  * it.
  */
-static void add_osd_location(const struct ceph_buckets *b, const struct ceph_bucket *osd)
+static void add_osd_location(struct ceph_buckets *b, const struct ceph_bucket *osd)
 {
 	uint32_t machine = inv_numbered_machine(b->r, (uint64_t)osd->id, osd->where), steps = 0;
 
@@ -100,11 +101,12 @@ static void add_osd_location(const struct ceph_buckets *b, const struct ceph_buc
 	             read_disk_number(b->r, osd->kb_used, 1024));
 	for (uint32_t i = osd->parent; i != NOTHING && steps < MAX_LEVELS;
 	     i = b->all.at[i].parent, steps++) {
-		const struct ceph_bucket *bucket = &b->all.at[i];
+		struct ceph_bucket *bucket = &b->all.at[i];
 		if (slice_is(bucket->type, "host"))
 			inv_set_host(b->r, machine, bucket->name);
 		if (!slice_is(bucket->type, "root"))
-			inv_add_label(b->r, machine, inv_level(b->r, bucket->type), bucket->name);
+			inv_add_common_label(b->r, machine, inv_level(b->r, bucket->type), bucket->name,
+			                     &bucket->name_pos);
 	}
 }
 

@@ -73,12 +73,24 @@ static int add_shown(struct strbuf *sb, const char *text, size_t len, int32_t cp
 	return cp_is_hostile(cp) ? (int)(sb->len - start) : cp_cells(cp);
 }
 
+#define MAX_UTF8_BYTES 4u
+
+/* Counts the code points of a line, but not much further than a window around `at` reaches. */
+static size_t count_for_window(const char *line, size_t len, size_t at)
+{
+	const size_t wanted = at + EXCERPT_TOTAL + 1;
+	const size_t ascii = ascii_length(line, len < wanted ? len : wanted);
+	const uint64_t most = (uint64_t)(wanted - ascii) * MAX_UTF8_BYTES;
+
+	return ascii + utf8_count(line + ascii, len - ascii < most ? len - ascii : (size_t)most);
+}
+
 /* Returns the printable part of a line, and the marker's place in cells. */
 static struct excerpt make_excerpt(const char *line, size_t len, struct src_pos pos)
 {
 	struct excerpt e = {0};
 	size_t first = pos.col ? pos.col - 1 : 0, last = first + (pos.width > 1 ? pos.width : 1);
-	struct window w = window_around(first, utf8_count(line, len));
+	struct window w = window_around(first, count_for_window(line, len, first));
 	int column = 0;
 	size_t at = 0;
 
@@ -88,6 +100,14 @@ static struct excerpt make_excerpt(const char *line, size_t len, struct src_pos 
 	}
 	e.before = column;
 	for (size_t i = 0, points; i < len && at < w.to; at += points) {
+		/* skips ASCII before the window, except for the last character, which can begin an emoji */
+		const size_t hidden = at < w.from ? w.from - at : 0;
+		const size_t ascii = ascii_length(line + i, hidden < len - i ? hidden : len - i);
+		if (ascii > 1) {
+			points = ascii - 1;
+			i += points;
+			continue;
+		}
 		int32_t cp;
 		size_t bytes = utf8_next(line + i, len - i, &cp), emoji = emoji_length(line + i, len - i);
 

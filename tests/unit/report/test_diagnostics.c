@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "lib/randoms.h"
 #include "report/diagnostics.h"
 
 struct fixture {
@@ -316,9 +317,49 @@ static void json__has_what_is_known_and_leaves_out_the_rest(void **state)
 	diag_release(&f.diags);
 }
 
+/* Returns the excerpt and its marker, without the heading. The caller frees it. */
+static char *excerpt_of(const struct strbuf *line, uint32_t col)
+{
+	struct fixture f;
+
+	begin(&f, "a.yaml", sb_text(line));
+	error_at(&f, 1, col, 1);
+	char *text = printed(&f, false);
+	memmove(text, strchr(text, '\n'), strlen(strchr(text, '\n')) + 1);
+	source_release(&f.source);
+	diag_release(&f.diags);
+	return text;
+}
+
+/* ASCII is skipped in blocks. Other characters in its place are decoded one by one. */
+static void what_is_cut_off__makes_no_difference(void **state)
+{
+	static const char *const characters[] = {"a", "a", "a", "1", "\t", "é", "日", "😀"};
+	const uint64_t first = first_seed(1), cases = random_cases(500);
+
+	(void)state;
+	for (uint64_t seed = first; seed < first + cases; seed++) {
+		CLEANUP(sb_release) struct strbuf fast = {0}, slow = {0};
+		struct rng r = rng_seeded(seed);
+		const uint32_t length = 113 + rng_below(&r, 500), marked = rng_below(&r, length);
+		const uint32_t unusual = rng_below(&r, 10); /* percent */
+
+		for (uint32_t i = 0; i < length; i++) {
+			const char *c = characters[rng_percent(&r, unusual) ? rng_below(&r, COUNT_OF(characters)) : 0];
+
+			sb_add(&fast, c);
+			sb_add(&slow, i + 48 < marked || i > marked + 112 ? "é" : c);
+		}
+		char *a = excerpt_of(&fast, marked + 1), *b = excerpt_of(&slow, marked + 1);
+		assert_string_equal(a, b);
+		free_all(a, b);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(what_is_cut_off__makes_no_difference),
 		cmocka_unit_test(a_diagnostic__has_its_place_its_line_and_a_marker),
 		cmocka_unit_test(a_marker__covers_the_width_that_it_is_given),
 		cmocka_unit_test(wide_characters__move_and_widen_the_marker),
