@@ -21,6 +21,8 @@ struct load_budget {
 	struct amount read;
 	uint64_t text; /* size of all opened files in bytes */
 };
+/* Returns whether the limits permit this total for everything that is read. */
+bool budget_allows(const struct load_budget *b, struct amount total);
 
 /* A node on the tape. */
 struct tape_range {

@@ -4,7 +4,6 @@
 #include "loader/loader_p.h"
 #include "model/placement.h"
 
-#define MAX_GENERATED 100000000u /* shards; the limit for expanded nodes is usually reached first */
 #define MAX_SCATTER 1000000u
 #define MAX_SEED 999999999u
 
@@ -256,7 +255,7 @@ static void generate_shards(struct loader *l, struct generate *g, const char *se
 
 	if (room < g->rule.replicas) {
 		report_no_room(l, g, room, pos);
-	} else if (check_scatter(l, g) && events_repeat(l->events, g->nshards, shard, pos) &&
+	} else if (check_scatter(l, g) && count_expansion(l, g->nshards, shard, pos) &&
 	           (!placement_begin(p) || !add_shards(l, g, p, service, pos))) {
 		report_too_much(l, g, pos);
 	}

@@ -285,6 +285,8 @@ struct loader {
 	struct builder builder;
 	struct arena arena;              /* freed after loading */
 	struct load_budget budget;
+	uint64_t expanded_nodes;         /* in shards from rules and ranges so far */
+	bool expansions_added;           /* all of them were added up in advance: see expansions.c */
 
 	VEC(struct file *) opened;       /* by file number; NULL if not opened yet */
 	/* files that were read: included files come before the files that include them */
@@ -554,6 +556,12 @@ void read_replicas(struct loader *l, const char *shard, struct src_pos pos);
  * mapping of `generate`. Returns whether they can be on all machines, because `in` isn't set.
  */
 bool read_generate(struct loader *l, const char *service, struct src_pos pos);
+#define MAX_GENERATED 100000000u /* shards; the limit for expanded nodes is usually reached first */
+/*
+ * Counts the shards of a rule or a range before they are made. Reports an error and returns false
+ * if they exceed a limit, alone or together with those that follow. In expansions.c.
+ */
+bool count_expansion(struct loader *l, uint64_t shards, struct amount each, struct src_pos pos);
 /* Notes a replica if it is above the last level. Runs for each replica of a file. */
 static inline void record_upper_level(struct loader *l, domain_id d, uint8_t written,
                                       struct src_pos pos)

@@ -126,6 +126,8 @@ RECORD(settings, "a mapping of settings", refuse_key,
 
 /* ---- the file ---- */
 
+_Static_assert(MAX_SETTINGS_BYTES == 64 << 10, "a message has this limit");
+
 static bool refuse_file(int fd, const char *why, const char **ret_why)
 {
 	if (fd >= 0)
@@ -156,7 +158,7 @@ bool settings_read_file(struct source *ret, const char *path, const char *name, 
 		return refuse_file(fd, S_ISDIR(st.st_mode) ? strerror(EISDIR) : "it is not a regular file",
 		                   ret_why);
 	if ((uintmax_t)st.st_size > most)
-		return refuse_file(fd, "it is too large, alone or with the settings above it", ret_why);
+		return refuse_file(fd, "it has more than 64 KiB, alone or with the settings above it", ret_why);
 	bool ok = source_read_from(ret, fd, name, ret_why);
 	close(fd);
 	return ok;

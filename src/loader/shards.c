@@ -261,8 +261,8 @@ static void add_listed_shards(struct loader *l, struct shard_names *names, struc
 	if (memchr(sb_text(&l->key), '(', l->key.len)) {
 		name = &l->name;
 		if (!parse_range_name(l, &range, sb_text(&l->key), l->key.len, pos) ||
-		    !events_repeat(l->events, range.count - 1,
-		                   (struct amount){l->places.len + 1, l->key.len}, pos))
+		    !count_expansion(l, range.count - 1,
+		                     (struct amount){l->places.len + 1, l->key.len}, pos))
 			return;
 	}
 	for (uint64_t i = 0; i < range.count; i++) {

@@ -28,19 +28,24 @@
 
 /* ---- limits and the tape ---- */
 
+bool budget_allows(const struct load_budget *b, struct amount total)
+{
+	return total.nodes <= MAX_NODES && total.bytes <= b->text * 2 + MAX_MORE_BYTES;
+}
+
 static bool check_total(struct events *es, struct src_pos pos)
 {
 	const struct load_budget *b = es->budget;
 
-	if (b->read.nodes <= MAX_NODES && b->read.bytes <= b->text * 2 + MAX_MORE_BYTES)
+	if (budget_allows(b, b->read))
 		return true;
 	if (b->read.nodes > MAX_NODES)
 		load_error(es->errors, TOO_MANY_NODES, pos,
 		           "more than %u nodes after expanding aliases, ranges and rules", MAX_NODES);
 	else
 		load_error(es->errors, TOO_MANY_NODES, pos,
-		           "more than %zu bytes of text by expanding aliases, ranges and rules",
-		           MAX_MORE_BYTES);
+		           "more than %zu MiB of text by expanding aliases, ranges and rules",
+		           MAX_MORE_BYTES >> 20);
 	events_stop(es);
 	return false;
 }

@@ -144,6 +144,7 @@ static size_t plain_line_split(const char *text, struct src_pos line, char *copy
 
 /* limit for consecutive lines of comments, which are short */
 #define MAX_COMMENT_RUN (16 * MAX_SCALAR_BYTES)
+#define COMMENT_PROBES (MAX_SCALAR_BYTES / 2) /* bytes between two tests for a long comment */
 #define LOOKAHEAD 2u /* spaces */
 
 struct yaml_reader {
@@ -192,6 +193,29 @@ static size_t scalar_bytes(const char *text, const char *end)
 	return total > longest ? total : longest;
 }
 
+/*
+ * Returns the length of the comment in the line around `at`, or 0. It only finds one that begins in
+ * the first MAX_SCALAR_BYTES of its line, and not after a quote.
+ */
+static size_t comment_around(const struct yaml_reader *r, const char *at)
+{
+	const char *begin = at, *end = at;
+
+	while (begin > r->text && begin[-1] != '\n' && begin[-1] != '\r')
+		if ((size_t)(at - --begin) > 2 * MAX_SCALAR_BYTES)
+			return 0;
+	for (const char *line = begin; begin < at; begin++) {
+		if (*begin == '"' || *begin == '\'')
+			return 0;
+		if (*begin == '#' && (begin == line || begin[-1] == ' ' || begin[-1] == '\t'))
+			break;
+	}
+	while (begin < at && end < r->end && *end != '\n' && *end != '\r' &&
+	       (size_t)(end - begin) <= MAX_SCALAR_BYTES)
+		end++;
+	return (size_t)(end - begin);
+}
+
 /* Returns whether two lines are plain, in the same column, and indented by LOOKAHEAD or more. */
 static bool are_alike(const struct plain_line *a, const struct plain_line *b)
 {
@@ -231,6 +255,12 @@ static int supply_text(void *data, unsigned char *buffer, size_t size, size_t *r
 	memcpy(buffer, r->passed, *ret_size);
 	r->passed = end;
 	size_t passed = (size_t)(end - r->since); /* since the last event */
+	/* a comment that is too long contains one of these points */
+	if (passed / COMMENT_PROBES != (passed - *ret_size) / COMMENT_PROBES &&
+	    comment_around(r, end) > MAX_SCALAR_BYTES) {
+		r->problem.endless = true;
+		return false;
+	}
 	if (passed <= r->allowed)
 		return true;
 	if (passed > MAX_COMMENT_RUN || scalar_bytes(r->since, end) > MAX_SCALAR_BYTES) {

@@ -388,6 +388,7 @@ def part_keys(name: str, _but: str = "", other: str = "") -> Iterator[str]:
 LIMITS = (("text of a file, with what it includes", "include/yaml/source.h", "MAX_FILE_BYTES"),
           ("a value or a comment", "include/yaml/source.h", "MAX_SCALAR_BYTES"),
           ("values after expansion of ranges and aliases", "src/yaml/events.c", "MAX_NODES"),
+          ("text that ranges and aliases add", "src/yaml/events.c", "MAX_MORE_BYTES"),
           ("domains", "include/model/model.h", "MAX_DOMAINS"),
           ("levels", "include/model/model.h", "MAX_LEVELS"),
           ("replicas in a shard", "include/model/model.h", "MAX_REPLICAS"),
@@ -407,7 +408,8 @@ def part_limits() -> Iterator[str]:
         shift = re.search(r"<< (\d+)", value)
         if shift:
             bits = int(shift[1])
-            yield "| %s | %d %s |" % (what, 1 << bits % 10, ("", "KiB", "MiB", "GiB")[bits // 10])
+            factor = int(search(r"(\d+)u? <<", value)[1])
+            yield "| %s | %d %s |" % (what, factor << bits % 10, ("", "KiB", "MiB", "GiB")[bits // 10])
         else:
             yield "| %s | %s |" % (what, format(int(value.rstrip("u")), ","))
 

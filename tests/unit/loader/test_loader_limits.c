@@ -227,9 +227,87 @@ static void a_million_domains__fit_and_one_more_does_not(void **state)
 	load_invalid(&text, "FL011");
 }
 
+/* Expects that this is the only error. Releases `text`. */
+static void assert_only_error(struct strbuf *text, const char *code)
+{
+	CLEANUP(diag_release) struct diag_list diags = {0};
+	struct model *m = NULL;
+
+	load_as(sb_text(text), text->len, &diags, LOAD_FAILED, &m);
+	assert_int_equal(diags.all.len, 1);
+	assert_string_equal(diags.all.at[0].code, code);
+	sb_release(text);
+}
+
+/* The loader doesn't reach the mistake in the second service. */
+static void too_many_shards_in_all__are_refused_at_the_first_service(void **state)
+{
+	static const char *const shards[] = {
+		"generate: {count: 1000000, replicas: 3}",
+		"generate: {roles: [voter, voter, voter], count: 1000000}",
+		"'shard-(1..1000000)': [n1, n2, n3]",
+	};
+
+	(void)state;
+	for (size_t k = 0; k < COUNT_OF(shards); k++) {
+		struct strbuf text = {0};
+
+		sb_addf(&text, TREE "services:\n  s0: &all {shards: {%s}}\n  wrong: {replicas: [n9]}\n",
+		        shards[k]);
+		for (int i = 1; i < 34; i++)
+			sb_addf(&text, "  s%d: *all\n", i);
+		assert_only_error(&text, "FL010");
+	}
+}
+
+/* The rule that is merged in doesn't count, because the service has its own. */
+static void many_shards_within_the_limit__are_loaded(void **state)
+{
+	struct model *m = load_valid(TREE "x-huge: &huge {shards: {generate: {count: 99000000, replicas: 3}}}\n"
+	                                  "services: {s: {<<: *huge, shards: {'g(0..250000)': [n1, n2, n3]}}}\n");
+
+	(void)state;
+	assert_int_equal(m->nshards, 250001);
+	model_free(m);
+}
+
+static void a_comment__can_have_exactly_the_limit(void **state)
+{
+	static const char *const starts[] = {"#", "  #", "title: a #"};
+
+	(void)state;
+	for (size_t k = 0; k < COUNT_OF(starts); k++) {
+		struct strbuf text = {0};
+
+		sb_addf(&text, "faultline: 1\n%s", starts[k]);
+		sb_repeat(&text, "a", MAX_SCALAR_BYTES - 1);
+		model_free(load_valid(sb_text(&text)));
+		sb_add(&text, "a\n");
+		load_invalid(&text, "FL008");
+	}
+}
+
+static void too_many_machines__are_not_also_too_few_for_the_copies(void **state)
+{
+	static const char *const lists[] = {"replicas: ['n(1..4097)']", "shards: {g: ['n(1..4097)']}"};
+
+	(void)state;
+	for (size_t k = 0; k < COUNT_OF(lists); k++) {
+		struct strbuf text = {0};
+
+		sb_addf(&text, "faultline: 1\ntopology: ['n(1..4097)']\n"
+		               "services: {s: {system: kafka, replication_factor: 3, %s}}\n", lists[k]);
+		assert_only_error(&text, "FL063");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(too_many_shards_in_all__are_refused_at_the_first_service),
+		cmocka_unit_test(many_shards_within_the_limit__are_loaded),
+		cmocka_unit_test(a_comment__can_have_exactly_the_limit),
+		cmocka_unit_test(too_many_machines__are_not_also_too_few_for_the_copies),
 		cmocka_unit_test(a_billion_laughs__are_counted_not_laughed),
 		cmocka_unit_test(laughs_in_a_topology__are_refused),
 		cmocka_unit_test(laughs_through_merges__are_refused),
