@@ -62,6 +62,14 @@ OTHER_TASKS = [
 ]
 
 
+def parent_of(process):
+    try:
+        with open("/proc/%s/stat" % process) as file:
+            return int(file.read().rpartition(")")[2].split()[1])
+    except (OSError, IndexError):  # it has ended
+        return None
+
+
 class Explorer:
     def __init__(self, program, file):
         self.process, self.terminal = pty.fork()
@@ -82,12 +90,18 @@ class Explorer:
         return True
 
     def wait_until_quiet(self, seconds=QUIET):
-        """Waits until the explorer has neither printed nor computed anything for a while."""
+        """Waits until the explorer has neither printed nor computed anything for a while.
+
+        That includes its background queries. Otherwise their result would count as the answer to the next key.
+        """
         end, worked = time.monotonic() + PATIENCE, 0
         while time.monotonic() < end:
             before, worked = worked, self.processor_seconds()
-            if not self.has_output(seconds) and worked - before < IDLE:
+            if not self.has_output(seconds) and worked - before < IDLE and not self.has_children():
                 break
+
+    def has_children(self):
+        return any(parent_of(name) == self.process for name in os.listdir("/proc") if name.isdigit())
 
     def processor_seconds(self):
         with open("/proc/%d/schedstat" % self.process) as file:

@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+"""Measures how the time of commands grows with services, machines and other parts of the input.
+
+    measure-growth.py [--runs N] [--only PATTERN] PROGRAM PARSE_TIME FILE
+
+Each command runs with an input of a usual size, and with one that is ten times as large. The table
+has the processor time of both, their ratio, and the larger one in T: the time that the program
+PARSE_TIME prints for FILE. Each time is the shortest of N runs (default: 3).
+"""
+import argparse
+import os
+import re
+import resource
+import subprocess
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+import growth_inputs as inputs
+
+PATIENCE = 120  # seconds of processor time for a command
+
+KEYS = "render main.yaml -k <Down>K"
+CAN, WHATIF, DIFF = "can main.yaml drain n0", "whatif main.yaml kill az-0", "diff main.yaml new.yaml"
+CHECK, SUGGEST, ODDS, BATCHES, WORST, COMPARE, SCREEN = (
+    f"{name} main.yaml" for name in ("check", "suggest", "odds", "batches", "worst", "compare", "render"))
+
+# what grows, the function that writes the input, its usual size, and the commands
+AXES = [
+    ("services with dependencies", inputs.micro, 200,
+     [CHECK, CAN, WHATIF, SCREEN, KEYS, WORST, DIFF, COMPARE, SUGGEST, ODDS, BATCHES]),
+    ("power feeds, each with ten nodes and four databases", inputs.feeds, 50,
+     [CHECK, WHATIF, DIFF, SUGGEST, ODDS, BATCHES]),
+    ("machines of ten services with replication_factor", inputs.factor, 100,
+     [CHECK, CAN, SCREEN, KEYS, WORST, DIFF, ODDS, BATCHES]),
+    ("Kubernetes nodes with 30 pods each, in one line", inputs.pods, 100, ["check nodes.json pods-one-line.json"]),
+    ("Kubernetes workloads on half as many nodes", inputs.manifests, 200, ["check --nodes nodes.json main.yaml"]),
+    ("OSDs of Ceph", inputs.ceph, 1000, ["check tree.json dump.json pgs.json"]),
+    ("nodes of a Redis Cluster that no move fixes", inputs.redis, 6, [SUGGEST]),
+    ("steps of a scenario with 20,000 shards", inputs.steps, 20, ["render main.yaml -s roll -f animation"]),
+]
+
+
+def limit_time():
+    resource.setrlimit(resource.RLIMIT_CPU, (PATIENCE, PATIENCE))
+
+
+def processor_seconds(program, command, directory):
+    process = subprocess.Popen(
+        [program, *command.split()], cwd=directory, preexec_fn=limit_time, stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, env=dict(os.environ, FAULTLINE_JOURNAL="/dev/null"))
+    _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    if process.returncode not in (0, 1):
+        sys.exit(f"measure-growth: '{command}' ended with the status {process.returncode}")
+    return usage.ru_utime + usage.ru_stime
+
+
+def write_input(kind, size, parent):
+    directory = os.path.join(parent, f"{kind.__name__}-{size}")
+    os.mkdir(directory)
+    os.chdir(directory)
+    inputs.write_input(kind, size)
+    return directory
+
+
+def measure(options, parent):
+    unit = min(float(subprocess.check_output([options.parse_time, options.file])) for _ in range(options.runs))
+    print(f"Growth, in processor time; T is {unit * 1e3:.0f} ms")
+    for what, kind, size, commands in AXES:
+        commands = [c for c in commands if re.search(options.only, f"{kind.__name__} {c}")]
+        if not commands:
+            continue
+        directories = [write_input(kind, n, parent) for n in (size, 10 * size)]
+        print(f"{what:<54}{size:>9,}{10 * size:>12,}   ratio")
+        for command in commands:
+            usual, large = (min(processor_seconds(options.program, command, d) for _ in range(options.runs))
+                            for d in directories)
+            print(f"  {command:<52}{usual * 1e3:>6.0f} ms{large * 1e3:>9.0f} ms{large / usual:>8.0f}"
+                  f"{large / unit:>8.2f} T", flush=True)
+
+
+parser = argparse.ArgumentParser(usage=__doc__)
+parser.add_argument("--runs", type=int, default=3)
+parser.add_argument("--only", default="", help="regular expression for kind and command: 'micro check'")
+for name in ("program", "parse_time", "file"):
+    parser.add_argument(name, type=os.path.abspath)
+arguments = parser.parse_args()
+with tempfile.TemporaryDirectory(prefix="faultline-bench-") as temporary:
+    measure(arguments, temporary)
