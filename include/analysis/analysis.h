@@ -63,6 +63,12 @@ struct analysis *analysis_new(struct engine *e);
  * were killed themselves or with an outer or shared domain. Drained places can still fail.
  */
 struct analysis *analysis_after(const struct state *s);
+/*
+ * The same in parts. Call analysis_continue(), which handles up to so many more shards, until it
+ * returns true. Before that, the analysis can only be freed.
+ */
+struct analysis *analysis_begin(const struct state *s);
+bool analysis_continue(struct analysis *a, uint32_t shards);
 /* Returns NULL for the healthy state. */
 const struct state *analysis_start(const struct analysis *a);
 /*

@@ -114,4 +114,10 @@ transition_id evaluate_if_killed(const struct state *s, uint32_t shard, place_id
 /* Explains the outcome of a transition, like state_why(). */
 void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shard_why *ret);
 
+/*
+ * The same as engine_new(), but shards are degraded instead of at risk. That saves a trial of each
+ * replica's failure for each new placement.
+ */
+struct engine *engine_new_without_risk(const struct model *m);
+
 #endif

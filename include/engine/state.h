@@ -25,7 +25,7 @@ const struct model *engine_model(const struct engine *e);
 const uint32_t *engine_service_order(const struct engine *e);
 size_t engine_transition_count(const struct engine *e); /* evaluated so far */
 size_t engine_bytes(const struct engine *e);
-/* The replicas that all engines have evaluated or visited: a measure of work that needs no clock. */
+/* Replicas that all engines have evaluated or visited: a measure of work without a clock. */
 extern uint64_t replicas_evaluated;
 
 /*

@@ -131,6 +131,7 @@ struct engine {
 	struct needs needs;
 	domain_id *tops; /* outermost members of each shared domain, in ascending order */
 	uint32_t *first_outermost;      /* [nshared + 1] into tops */
+	bool ignores_risk;              /* see engine_new_without_risk() */
 	struct state *start;            /* the healthy state; NULL if no service has dependencies */
 
 	struct arena arena;             /* memory of shard_states and transitions */

@@ -1,66 +1,136 @@
 /*
  * search - finds names in the view with the focus, or among the domains. On a panel, shards are
  * searched if no domain matches, and vice versa.
+ *
+ * Names are compared in slices, from the selected one once around. The first match is selected at
+ * once. The others are only counted, and the next event ends that.
  */
 #include "ui/ui_p.h"
 
 #include <stdlib.h>
 
-struct matches {
-	uint64_t n;
-	uint64_t next, position; /* index of the next name that matches, and its number from 1 */
-	bool is_ahead;           /* false: the search continued from the other end of the names */
-};
+#define FIRST_SLICE 20000u /* names that are compared before the next frame */
 
-/* Finds the match after name `from`, or before it if `by` is -1. `rows`: of the view. */
-static struct matches find_matches(const struct ui *ui, const struct view_names *names,
-                                   const struct list *rows, uint64_t from, int by)
+static uint64_t count_names(const struct ui *ui, const struct name_search *s)
 {
-	uint64_t end = names->count ? names->count(ui) : rows->n;
-	struct matches found = {.n = 0};
-
-	for (uint64_t i = 0; i < end; i++) {
-		bool is_ahead = by > 0 ? i > from : i < from;
-
-		if (!names->has(ui, i, ui->searched))
-			continue;
-		found.n++;
-		if (found.n > 1 && (by > 0 ? found.is_ahead || !is_ahead : found.is_ahead && !is_ahead))
-			continue;
-		found.next = i;
-		found.position = found.n;
-		found.is_ahead = is_ahead;
-	}
-	return found;
+	return s->names->count ? s->names->count(ui) : s->rows->n;
 }
 
-static void go_to_match(struct ui *ui, const struct view_names *names, struct list *rows,
-                        const struct matches *found)
+/* Begins after name `from`, or before it if `by` is -1. `rows`: of the view. */
+static void begin_search(struct ui *ui, const struct view_names *names, struct list *rows,
+                         uint64_t from, int by)
 {
-	if (names->go)
-		names->go(ui, found->next);
+	struct name_search *s = &ui->search;
+
+	*s = (struct name_search){.names = names, .rows = rows, .from = from, .by = by};
+	s->end = s->left = count_names(ui, s);
+	if (by > 0)
+		s->at = from < s->end && from + 1 < s->end ? from + 1 : 0;
 	else
-		list_go(rows, (size_t)found->next);
-	if (found->n > 1)
-		ui_say(ui, "'%s': match %llu of %llu; %s %s for the next", ui->searched,
-		       (unsigned long long)found->position, (unsigned long long)found->n,
-		       ui_press_word(ui, "press"), ui_key(ui, "search-next"));
+		s->at = from && from < s->end ? from - 1 : s->end - 1;
+}
+
+static void go_to_match(struct ui *ui, const struct name_search *s)
+{
+	if (s->is_other_panel && s->names == ui->views[VIEW_SHARDS]->names)
+		ui_focus(ui, VIEW_SHARDS);
+	if (s->names->go)
+		s->names->go(ui, s->match);
+	else
+		list_go(s->rows, (size_t)s->match);
+}
+
+static void compare_next_name(struct ui *ui, struct name_search *s)
+{
+	const uint64_t at = s->at;
+
+	s->left--;
+	if (s->by > 0)
+		s->at = at + 1 < s->end ? at + 1 : 0;
+	else
+		s->at = at ? at - 1 : s->end - 1;
+	if (!s->names->has(ui, at, ui->searched))
+		return;
+	if (!s->nmatches)
+		s->match = at;
+	s->nmatches++;
+	s->position += at <= s->match;
 }
 
 /* Searches the other panel: shards instead of domains, or domains instead of shards. */
 static void search_other_panel(struct ui *ui, const struct view_names *searched)
 {
 	enum view_id other = searched == ui->views[VIEW_SHARDS]->names ? VIEW_DOMAINS : VIEW_SHARDS;
-	struct list *rows = ui_list(ui, other);
-	struct matches found = find_matches(ui, ui->views[other]->names, rows, UINT64_MAX, 1);
 
-	if (!found.n) {
-		ui_say(ui, "No domain or shard matches '%s'", ui->searched);
+	begin_search(ui, ui->views[other]->names, ui_list(ui, other), UINT64_MAX, 1);
+	ui->search.is_other_panel = true;
+}
+
+/* Reports the result after the last name, or continues in the other panel. */
+static void end_search(struct ui *ui)
+{
+	const struct name_search s = ui->search;
+
+	ui->search.names = NULL;
+	if (s.nmatches > 1)
+		ui_say(ui, "'%s': match %llu of %llu; %s %s for the next", ui->searched,
+		       (unsigned long long)s.position, (unsigned long long)s.nmatches,
+		       ui_press_word(ui, "press"), ui_key(ui, "search-next"));
+	else if (s.nmatches && s.match == s.from)
+		ui_say(ui, "No other %s matches '%s'", s.names->of, ui->searched);
+	else if (s.nmatches)
 		return;
-	}
-	if (other == VIEW_SHARDS)
-		ui_focus(ui, VIEW_SHARDS);
-	go_to_match(ui, ui->views[other]->names, rows, &found);
+	else if (s.is_other_panel)
+		ui_say(ui, "No domain or shard matches '%s'", ui->searched);
+	else if (s.names == ui->views[VIEW_DOMAINS]->names || s.names == ui->views[VIEW_SHARDS]->names)
+		search_other_panel(ui, s.names);
+	else
+		ui_say(ui, "No match for '%s'", ui->searched);
+}
+
+/* Compares up to `most` names of the current list. Returns their number. */
+static uint32_t compare_names(struct ui *ui, uint32_t most)
+{
+	struct name_search *s = &ui->search;
+	const bool had_match = s->nmatches > 0;
+	uint32_t n = 0;
+
+	for (; s->left && n < most; n++)
+		compare_next_name(ui, s);
+	if (s->nmatches && !had_match)
+		go_to_match(ui, s);
+	if (!s->left)
+		end_search(ui);
+	return n;
+}
+
+/* Background work can replace the names, for example with the result of a filter. */
+static void follow_changed_names(struct ui *ui)
+{
+	const struct name_search s = ui->search;
+
+	if (!s.names || count_names(ui, &s) == s.end)
+		return;
+	begin_search(ui, s.names, s.rows, s.from, s.by);
+	ui->search.is_other_panel = s.is_other_panel;
+	if (s.nmatches) /* it is selected already */
+		ui->search.names = NULL;
+}
+
+bool search_work(struct ui *ui, uint32_t *budget)
+{
+	follow_changed_names(ui);
+	while (ui->search.names && *budget)
+		*budget -= compare_names(ui, *budget);
+	return ui->search.names != NULL;
+}
+
+void search_stop(struct ui *ui)
+{
+	follow_changed_names(ui);
+	while (ui->search.names && !ui->search.nmatches)
+		compare_names(ui, FIRST_SLICE);
+	ui->search.names = NULL;
 }
 
 void search_again(struct ui *ui, int by)
@@ -68,24 +138,15 @@ void search_again(struct ui *ui, int by)
 	const struct view_names *domains = ui->views[VIEW_DOMAINS]->names,
 	                        *names = ui_front(ui)->names ? ui_front(ui)->names : domains;
 	struct list *rows = ui_front_list(ui);
-	uint64_t selected = names->selected ? names->selected(ui) : rows->cur;
+	uint32_t budget = FIRST_SLICE;
 
 	if (!ui->searched) {
 		ui_say(ui, "No search yet. %s %s to search.", ui_press_word(ui, "Press"),
 		       ui_key(ui, "search"));
 		return;
 	}
-	struct matches found = find_matches(ui, names, rows, selected, by);
-	if (found.n)
-		go_to_match(ui, names, rows, &found);
-	if (found.n && found.next == selected)
-		ui_say(ui, "No other %s matches '%s'", names->of, ui->searched);
-	else if (found.n)
-		return;
-	else if (names == domains || names == ui->views[VIEW_SHARDS]->names)
-		search_other_panel(ui, names);
-	else
-		ui_say(ui, "No match for '%s'", ui->searched);
+	begin_search(ui, names, rows, names->selected ? names->selected(ui) : rows->cur, by);
+	search_work(ui, &budget);
 }
 
 void search_for(struct ui *ui, const char *word)

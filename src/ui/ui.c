@@ -289,9 +289,20 @@ static void open_sql_answer(struct ui *ui)
 		ui->open = VIEW_SQL;
 }
 
+/* An event acts on the row that a search selects, even if it arrives before. */
+static void finish_search(struct ui *ui)
+{
+	if (!ui->search.names)
+		return;
+	search_stop(ui);
+	ui_prepare_frame(ui);
+}
+
 enum ui_effect ui_update(struct ui *ui, const struct event *ev)
 {
 	ui->effect = UI_GO_ON;
+	if (ev->kind != EVENT_RESIZE)
+		finish_search(ui);
 	if (ev->kind == EVENT_RESIZE) {
 		ui->w = least(larger(ev->x, 1), UI_MAX_W);
 		ui->h = least(larger(ev->y, 1), UI_MAX_H);
@@ -342,6 +353,21 @@ static bool work_on_views(struct ui *ui, uint32_t *budget)
 	return more;
 }
 
+/* The key has its picture first. A match that is found later is shown at once. */
+static bool work_on_search(struct ui *ui, uint32_t *budget)
+{
+	const bool had_match = ui->search.nmatches > 0;
+
+	if (!ui->search.names)
+		return false;
+	if (must_wait(ui, ui->search.left, *budget))
+		return false;
+	const bool more = search_work(ui, budget);
+	if (!more || (ui->search.nmatches && !had_match))
+		ui_prepare_frame(ui);
+	return more;
+}
+
 #define QUERY_WAIT_MS 4 /* ms to wait for a background query if there is nothing else to do */
 
 /* Collects results of background queries. Waits for them only if there is nothing else to do. */
@@ -358,8 +384,8 @@ static bool wait_for_answers(struct ui *ui, bool idle)
 
 bool ui_work(struct ui *ui, uint32_t budget)
 {
-	bool more = outlook_work(ui, &budget) || work_on_views(ui, &budget) ||
-	            dangers_work(ui, &budget);
+	bool more = work_on_search(ui, &budget) || outlook_work(ui, &budget) ||
+	            work_on_views(ui, &budget) || dangers_work(ui, &budget);
 
 	more = wait_for_answers(ui, !more) || more;
 	sql_view_update(ui);

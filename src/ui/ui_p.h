@@ -95,6 +95,10 @@ bool sb_add_current_message(struct strbuf *sb, const struct ui *ui);
 /* Finds the next match (1) or the previous one (-1) of the last word. */
 void search_again(struct ui *ui, int by);
 void search_for(struct ui *ui, const char *word);
+/* Continues a search in many names. Returns whether there is more to do. */
+bool search_work(struct ui *ui, uint32_t *budget);
+/* Ends it before the next event, but not before its match is selected. */
+void search_stop(struct ui *ui);
 
 /* ---- service_table.c ---- */
 

@@ -27,7 +27,12 @@ struct batch_partition { uint32_t *of, n; };
 #define NO_BATCH UINT32_MAX
 
 /* The last search that excluded a batch, and the last visit that tried it. */
-struct batch_fit { uint32_t excluded, tried; };
+struct batch_fit {
+	uint32_t excluded, tried;
+	/* for a large shard: the sum of the kinds of its domains in the batch, and its visit */
+	uint64_t kinds;
+	uint32_t summed;
+};
 
 struct batch_planner {
 	struct analysis *a;
@@ -64,6 +69,12 @@ struct batch_planner {
 	uint32_t search, visit; /* numbers of the current search and of its current shard, from 1 */
 	uint32_t open;          /* batches that may still be possible */
 	uint32_t *containing;   /* scratch for list_containing_places() */
+	/*
+	 * [classes][replica] for the first replica in each domain: a hash that equivalent domains
+	 * share, else 0. NULL until a large shard of the class needs it
+	 */
+	uint64_t **kinds;
+	struct table fits_by_kinds; /* results of shard_survives_drain(), by class and sum of kinds */
 
 	/*
 	 * ---- batches applied to a state, one after the other ----
@@ -85,6 +96,7 @@ struct batch_planner {
 	uint32_t nfailable;
 	uint32_t tried; /* all sets of up to this number of further failures were tried */
 	uint64_t simulated; /* evaluated shards for these failures */
+	uint64_t overtime;  /* replicas that were evaluated after the time limit or Ctrl-C */
 
 	struct state *before;       /* before the first batch */
 	struct doubt_check *doubts; /* NULL if no doubt is open */
@@ -191,6 +203,8 @@ struct drain_loss simulate_batch(struct batch_planner *p, const uint32_t *places
                                  bool further);
 /* The same for a single place and a shard that, by its own replicas, isn't acceptable then. */
 struct drain_loss simulate_single_drain(struct batch_planner *p, uint32_t place, uint32_t shard);
+/* Returns whether no more batches are simulated, because of the time limit or Ctrl-C. */
+bool is_overtime_over(const struct batch_planner *p);
 
 /* ---- least_headroom.c ---- */
 

@@ -19,6 +19,62 @@
 
 /* ---- the first batch that a place can be added to ---- */
 
+#define MANY_REPLICAS 32u /* from here on, only one of equivalent sets of domains is evaluated */
+
+/* Returns the kinds of a large shard's domains, or NULL if each set has to be evaluated. */
+static const uint64_t *kinds_of_domains(struct batch_planner *p, uint32_t shard)
+{
+	const uint32_t class = p->a->of_shard[shard];
+	const struct placement_class *f = &p->a->classes.at[class];
+
+	if (f->n < MANY_REPLICAS || !p->index_of || p->q->headroom || f->closing || p->a->start)
+		return NULL;
+	if (p->kinds[class])
+		return p->kinds[class];
+	CLEANUP(arena_release) struct arena arena = {0};
+	struct units units;
+	find_units(p->a, f, p->q->level, false, &arena, &units);
+	p->kinds[class] = arena_alloc(&p->arena, f->n * sizeof(**p->kinds));
+	for (uint32_t i = 0; i < units.n; i++)
+		p->kinds[class][units.all[i].at] = hash_mix(hash_pair(class + 1, i + units.all[i].alike));
+	return p->kinds[class];
+}
+
+/* Sets `kinds` for each batch with a domain of the shard. Returns the kind of the place. */
+static uint64_t add_up_kinds(struct batch_planner *p, const uint32_t *batch_of, uint32_t place,
+                             uint32_t shard, const uint64_t *kinds)
+{
+	const domain_id *places = shard_places(p->m, shard);
+	uint64_t own = 0;
+
+	for (uint32_t i = 0; i < shard_size(p->m, shard); i++) {
+		const uint32_t at = p->index_of[places[i]];
+
+		if (at == place)
+			own += kinds[i];
+		if (at == NO_INDEX || at == place || batch_of[at] == NO_BATCH)
+			continue;
+		struct batch_fit *fit = &p->fits.at[batch_of[at]];
+		fit->kinds = fit->summed == p->visit ? fit->kinds + kinds[i] : kinds[i];
+		fit->summed = p->visit;
+	}
+	return own;
+}
+
+/* The same as shard_survives_drain(). `kinds` is the sum for the drained domains. */
+static bool kinds_survive_drain(struct batch_planner *p, uint32_t shard, struct drain_set set,
+                                uint64_t kinds)
+{
+	const uint32_t known = table_first(&p->fits_by_kinds, kinds);
+
+	/* the same work, so that the number of rounds doesn't depend on which domains are equivalent */
+	if (known != TABLE_END)
+		return planner_spend(p, shard_size(p->m, shard)) && table_value(&p->fits_by_kinds, known);
+	const bool survives = shard_survives_drain(p, shard, set);
+	table_add(&p->fits_by_kinds, kinds, survives);
+	return survives;
+}
+
 /* Excludes the batches that a shard doesn't allow together with the place. */
 static void exclude_batches(struct batch_planner *p, const uint32_t *batch_of, uint32_t place,
                             uint32_t shard)
@@ -27,6 +83,8 @@ static void exclude_batches(struct batch_planner *p, const uint32_t *batch_of, u
 
 	p->visit++;
 	p->work += shard_size(p->m, shard);
+	const uint64_t *kinds = kinds_of_domains(p, shard);
+	const uint64_t own_kind = kinds ? add_up_kinds(p, batch_of, place, shard, kinds) : 0;
 	for (uint32_t i = 0; i < shard_size(p->m, shard); i++)
 		for (uint32_t n = list_containing_places(p, places[i], p->containing); n-- > 0;) {
 			uint32_t batch = batch_of[p->containing[n]];
@@ -35,7 +93,9 @@ static void exclude_batches(struct batch_planner *p, const uint32_t *batch_of, u
 			    p->fits.at[batch].tried == p->visit)
 				continue;
 			p->fits.at[batch].tried = p->visit;
-			if (shard_survives_drain(p, shard, (struct drain_set){batch_of, batch, place}))
+			const struct drain_set set = {batch_of, batch, place};
+			if (kinds ? kinds_survive_drain(p, shard, set, p->fits.at[batch].kinds + own_kind) :
+			            shard_survives_drain(p, shard, set))
 				continue;
 			p->fits.at[batch].excluded = p->search;
 			p->open--;
@@ -49,7 +109,7 @@ uint32_t first_fitting_batch(struct batch_planner *p, const struct batch_partiti
 	uint32_t batch = from, shard;
 
 	while (p->fits.len <= to->n)
-		vec_push(&p->fits, (struct batch_fit){0, 0});
+		vec_push(&p->fits, (struct batch_fit){0});
 	p->search++;
 	p->open = to->n;
 	while (p->open && !p->gave_up && (shard = next_shard_in(&c)) != NO_SHARD)

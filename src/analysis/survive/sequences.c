@@ -51,7 +51,7 @@ static void begin_with_all_services(struct failure_sequence *q)
 	state_follow(q->state, NULL, 0);
 }
 
-/* Only the service and its dependencies matter, and the places that can take down their replicas. */
+/* Only the service and its dependencies matter, and the places that take down their replicas. */
 static void begin_with_dependencies(struct failure_sequence *q)
 {
 	const struct model *m = q->a->model;

@@ -92,7 +92,8 @@ static void extend_set(struct worst_search *w, const uint32_t *set, uint32_t siz
 	const struct set_impact *s = &w->impact;
 	uint32_t larger[WORST_MAX_SIZE];
 
-	set_impact_extend(&w->impact, set, size, from);
+	if (!set_impact_extend(&w->impact, set, size, from))
+		return;
 	for (int r = 0; r < RANKINGS; r++) {
 		int64_t least = top_sets_threshold(&best[r]);
 
@@ -158,6 +159,8 @@ static void rank_size(struct worst_search *w, uint32_t size, size_t top)
 	if (size == 1)
 		extend_set(w, NULL, 0, 0, best);
 	for (uint32_t domain = 0; size == 2 && domain + 1 < w->impact.numbers->n; domain++) {
+		if (work_ended(w->impact.a->work_limit))
+			break;
 		work_set_progress(w->impact.a->work_limit, "pairs by domain", domain, w->impact.numbers->n);
 		extend_set(w, &domain, 1, domain + 1, best);
 	}

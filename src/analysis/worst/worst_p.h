@@ -7,6 +7,8 @@
 struct shards_by_domain {
 	struct arena arena;
 	struct impact_table *tables; /* [class] */
+	/* [class][domain] the impact of a single domain, at the last of the equivalent ones */
+	uint8_t **alone;
 	VEC(uint32_t) words;         /* all `struct equal_shards`, one after the other */
 	struct csr on;               /* [domain] indexes in `words` of the shards in it */
 };
@@ -49,8 +51,11 @@ struct set_impact {
 
 /* ---- set_impact.c ---- */
 
-/* Sets s->with for all domains from `from` on that are not in the set. The set can be empty. */
-void set_impact_extend(struct set_impact *s, const uint32_t *set, uint32_t size, uint32_t from);
+/*
+ * Sets s->with for all domains from `from` on that are not in the set. The set can be empty.
+ * Returns false if the work limit has ended before there were any results.
+ */
+bool set_impact_extend(struct set_impact *s, const uint32_t *set, uint32_t size, uint32_t from);
 /* `most` is the maximum size of a set. */
 void set_impact_init(struct set_impact *s, struct analysis *a, const struct domain_numbers *numbers,
                      uint32_t most);

@@ -49,6 +49,7 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
 			break;
 		if (places->at[i] < a->model->ndomains && is_unknown_domain(a->model, places->at[i]))
 			continue; /* a placeholder, which can't fail */
+		const uint64_t before = replicas_evaluated;
 		state_step_on(s, VERB_KILL, &places->at[i], 1);
 		state_last_service_deltas(s, deltas);
 		for (uint32_t v = 0; v < a->model->nservices; v++) {
@@ -61,7 +62,7 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
 		state_touched(s, &affected);
 		state_undo(s);
 		work += affected + STEP_WORK;
-		work_spend(a->work_limit, affected + STEP_WORK);
+		work_spend(a->work_limit, replicas_evaluated - before + a->model->nservices);
 	}
 	state_free(s);
 }

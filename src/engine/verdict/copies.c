@@ -133,6 +133,23 @@ static bool same_input(const struct step_input *now, uint16_t i, uint16_t j)
 	       (!now->partition || now->partition->part_of[i] == now->partition->part_of[j]);
 }
 
+/* Returns how many machines from `i` on, in blocks, have the kind and the faults of `like`. */
+static uint16_t count_alike(const uint8_t *before, const uint8_t *faults, uint16_t like, uint16_t i,
+                            uint16_t n)
+{
+	const uint64_t each_byte = 0x0101010101010101u;
+	const uint64_t kind = before[like] * each_byte, fault = faults[like] * each_byte;
+	uint16_t end = i;
+
+	for (uint64_t a, b; end + sizeof(a) <= n; end = (uint16_t)(end + sizeof(a))) {
+		memcpy(&a, before + end, sizeof(a));
+		memcpy(&b, faults + end, sizeof(b));
+		if (a != kind || b != fault)
+			break;
+	}
+	return (uint16_t)(end - i);
+}
+
 static void split_kinds(struct kind_split *s, const uint8_t *before, const struct step_input *now)
 {
 	for (uint16_t i = 0; i < s->class->n; i++) {
@@ -150,6 +167,11 @@ static void split_kinds(struct kind_split *s, const uint8_t *before, const struc
 		}
 		s->kind_of[i] = c;
 		add_room(s, &s->room[c], i);
+		if (i % 8 != 7 || s->room[c].n < s->ncopies || now->events || now->partition)
+			continue;
+		uint16_t alike = count_alike(before, now->faults, i, (uint16_t)(i + 1), s->class->n);
+		memset(s->kind_of + i + 1, c, alike);
+		i = (uint16_t)(i + alike);
 	}
 }
 

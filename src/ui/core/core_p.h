@@ -23,6 +23,18 @@ struct question {
 	uint32_t delete_from; /* first step of the branch to delete, or START */
 };
 
+/* A search that isn't complete: see search.c. */
+struct name_search {
+	const struct view_names *names; /* NULL if there is none */
+	struct list *rows;
+	uint64_t from;                  /* the name that was selected before */
+	int by;                         /* direction: 1 or -1 */
+	uint64_t at, left, end;         /* the next name, how many remain, and the number of all */
+	uint64_t nmatches;
+	uint64_t match, position;       /* the first match, and its number from 1 in the whole list */
+	bool is_other_panel;
+};
+
 struct ui {
 	struct state *state;
 	const struct model *m;
@@ -58,6 +70,7 @@ struct ui {
 	enum view_id previous_view; /* view to return to when help is closed */
 	uint64_t subject_changes;   /* incremented when `subject` is set */
 	bool is_urgent, postponed;  /* see must_wait() */
+	struct name_search search;
 	struct layout layout;
 	bool is_measuring;          /* see layout_for_domains */
 	int scrolled;               /* rows of the content above the window */

@@ -135,6 +135,23 @@ static uint32_t next_unknown(const struct ui *ui, const uint32_t *shards, size_t
 
 #define MAX_CACHED 256 /* most cached shards, or 4 screens of them if that is more */
 
+/* Does a part of the analysis, which goes through all shards. Returns whether it is complete. */
+static bool prepare_odds(struct ui *ui, struct extra_columns *cs, uint32_t *budget)
+{
+	const uint32_t shards = ui->m->nshards < *budget ? ui->m->nshards : *budget;
+
+	if (!cs->analysis) {
+		if (must_wait(ui, ui->m->nshards, *budget))
+			return false;
+		cs->analysis = analysis_begin(ui->state);
+	}
+	*budget -= shards;
+	if (!analysis_continue(cs->analysis, shards))
+		return false;
+	cs->odds = odds_new(cs->analysis, ODDS_SEED);
+	return true;
+}
+
 /* Computes the values of these shards. Returns whether there is more to do. */
 static bool extra_columns_work(struct ui *ui, const uint32_t *shards, size_t n, uint32_t *budget)
 {
@@ -147,16 +164,8 @@ static bool extra_columns_work(struct ui *ui, const uint32_t *shards, size_t n, 
 		forget_values(cs);
 	cs->version = state_version(ui->state);
 	while (*budget && (shard = next_unknown(ui, shards, n)) != NO_SHARD) {
-		if ((cs->shown & 1u << EXTRA_ODDS) && !cs->odds) {
-			/* Creates the analysis. It goes through all shards, which costs a lot of the budget. */
-			uint32_t cost = ui->m->nshards;
-
-			if (must_wait(ui, cost, *budget))
-				return true;
-			cs->analysis = analysis_after(ui->state);
-			cs->odds = odds_new(cs->analysis, ODDS_SEED);
-			*budget -= cost < *budget ? cost : *budget;
-		}
+		if ((cs->shown & 1u << EXTRA_ODDS) && !cs->odds && !prepare_odds(ui, cs, budget))
+			return true;
 		if (cs->values.len >= MAX_CACHED && cs->values.len >= 4 * n)
 			vec_clear(&cs->values);
 		struct shard_values new = {

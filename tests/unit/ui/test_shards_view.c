@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <stdio.h>
 #include <string.h>
 
 #include "analysis/latency.h"
@@ -12,6 +13,7 @@
 #include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
+#include "lib/randoms.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
 
@@ -212,9 +214,94 @@ static void shards__are_put_in_order_of_a_column(void **state)
 	release(&f);
 }
 
+/* ---- more shards than one slice of work ---- */
+
+enum { MANY = 60000 };
+static const char many[] = "faultline: 1\nlevels: [node]\ntopology: [a, b, c]\n"
+                           "domains: {node: {down: 0.01}}\n"
+                           "services: {kv: {groups: {'g(0..59999)': [a, b, c]}}}\n";
+
+static void send_key(struct fixture *f, int32_t key)
+{
+	ui_update(f->ui, &(struct event){.kind = EVENT_KEY, .key = key});
+}
+
+static bool has_word(uint32_t shard, const char *word)
+{
+	char name[16];
+
+	snprintf(name, sizeof(name), "g%u", shard);
+	return strstr(name, word) != NULL;
+}
+
+/* Returns the next match by a plain pass, and writes the message about it. */
+static uint32_t next_match(uint32_t from, bool back, const char *word, char *message, size_t size)
+{
+	uint32_t shard = from, position = 0, all = 0;
+
+	do
+		shard = (shard + (back ? MANY - 1 : 1)) % MANY;
+	while (!has_word(shard, word));
+	for (uint32_t i = 0; i < MANY; i++) {
+		all += has_word(i, word);
+		position += i <= shard && has_word(i, word);
+	}
+	snprintf(message, size, "match %u of %u", position, all);
+	return shard;
+}
+
+static void a_search_in_slices__finds_what_one_pass_finds(void **state)
+{
+	struct fixture f = open_text(many, 120, 40, true);
+	const uint64_t first = first_seed(1), cases = random_cases(10);
+	uint32_t selected = 0;
+
+	(void)state;
+	press(&f, "2");
+	for (uint64_t seed = first; seed < first + cases; seed++) {
+		struct rng r = rng_seeded(seed);
+		char word[8], keys[32], message[64];
+
+		snprintf(word, sizeof(word), "%04u", rng_below(&r, 10000));
+		snprintf(keys, sizeof(keys), "/%s<Enter>", word);
+		selected = next_match(selected, false, word, message, sizeof(message));
+		assert_shows(press(&f, keys), message);
+		/* a key that comes before the search has ended starts from its match */
+		for (int i = 0; i < 3; i++) {
+			const bool back = rng_percent(&r, 50);
+
+			send_key(&f, back ? 'N' : 'n');
+			selected = next_match(selected, back, word, message, sizeof(message));
+			assert_true(f.ui->search.left > MANY / 2);
+		}
+		assert_shows(screen(&f), message);
+		assert_int_equal(ui_shard_in(f.ui, VIEW_SHARDS), selected);
+	}
+	assert_shows(press(&f, "/zz<Enter>"), "No domain or shard matches 'zz'");
+	release(&f);
+}
+
+static void the_analysis_for_odds__is_made_in_slices(void **state)
+{
+	struct fixture f = open_text(many, 120, 40, true);
+	uint32_t slices = 0;
+
+	(void)state;
+	press(&f, "2v");
+	send_key(&f, 'v');
+	while (!shards_columns(f.ui)->odds && ui_work(f.ui, 1000))
+		slices++;
+	assert_true(slices >= MANY / 1000 - 1);
+	screen(&f);
+	assert_non_null(values_of(&f, 0));
+	release(&f);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_search_in_slices__finds_what_one_pass_finds),
+		cmocka_unit_test(the_analysis_for_odds__is_made_in_slices),
 		cmocka_unit_test(shards__are_put_in_order_of_a_column),
 		cmocka_unit_test(columns__are_latency_and_odds_from_here_on),
 		cmocka_unit_test(columns__are_switched_by_key_and_by_name),
