@@ -1015,6 +1015,14 @@ static void continue_with(struct twin *t, struct snapshot *w, struct model *m, c
 	free(first);
 }
 
+static bool time_passes(const struct step *step)
+{
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (lets_time_pass(a))
+			return true;
+	return false;
+}
+
 /* A machine that was given up is in again when it is up. */
 static void forget_given_up(struct snapshot *w)
 {
@@ -1032,7 +1040,7 @@ static void change_members(struct twin *t, struct snapshot *w, const struct step
 	forget_given_up(w);
 	if (w->healed)
 		continue_with(t, w, twin_return_replicas(t->m, w, changed), changed, number + 1);
-	if (has_repair(step))
+	if (time_passes(step))
 		continue_with(t, w, twin_repair(t->m, w, changed), changed, number + 2);
 	free(changed);
 }

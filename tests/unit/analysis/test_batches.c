@@ -332,12 +332,14 @@ static void fail_look(const struct state_style *k, const char *what)
 
 static void step_twin(const struct state_style *k, enum verb verb, uint32_t set)
 {
-	struct action actions[MOST_PLACES];
+	struct action actions[MOST_PLACES + 1];
 	uint32_t n = 0;
 
 	for (uint32_t i = 0; i < k->n; i++)
 		if (set >> i & 1)
 			actions[n++] = (struct action){verb, k->places[i], NO_PLACE, NO_SERVICE, NO_SHARD};
+	if (verb == VERB_HEAL)
+		actions[n++] = action_completing_returns();
 	twin_step(k->twin, &(struct step){actions, n});
 }
 
