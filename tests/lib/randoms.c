@@ -308,8 +308,10 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_addf(sb, "    elect_after_cut: 50s\n    detect_slow: %s\n", r->state & 1 ? "40s" : "1ms");
 	if (plays(p, PLAY_REBOOT) && rng_percent(r, 30))
 		sb_add(sb, "    after_crash: rejoins\n");
-	if (plays(p, PLAY_RETURN) && r->state % 5 < 2)
-		sb_addf(sb, "    returns_without: %s\n", r->state % 5 ? "writes" : "vote");
+	if (plays(p, PLAY_RETURN) && r->state % 5 == 1)
+		sb_add(sb, "    returns_without: writes\n");
+	if (plays(p, PLAY_RESTART) && r->state % 5 == 0)
+		sb_add(sb, "    returns_without: vote\n");
 	if (plays(p, PLAY_RETURN) && r->state % 3 == 0)
 		sb_add(sb, "    after_split: discard\n");
 	if (plays(p, PLAY_CONFIRM) && rng_percent(r, 20))

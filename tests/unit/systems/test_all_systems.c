@@ -125,6 +125,8 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 		sb_addf(sb, "syncs %u, ", s->syncs);
 	if (s->discards_side && !s->has_leader)
 		sb_add(sb, "after_split discard, ");
+	if (s->returns_without)
+		sb_addf(sb, "returns_without %d, ", s->returns_without);
 	if (s->reads_one)
 		sb_add(sb, "read_from one, ");
 	const duration times[] = { s->lag, s->backup_interval, s->restore, s->detect, s->elect, s->promote, s->operator,
@@ -223,6 +225,8 @@ static void parameters__have_an_effect_each(void **state)
 				continue; /* it has none, or follows from the others; see test_parameters.c */
 			if (!strcmp(b->name, "minio") && !strncmp(line + 2, "drives:", 7))
 				continue; /* matters for up to 8 servers, see tests/truth */
+			if (!strcmp(b->name, "seaweedfs") && !strncmp(line + 2, "placement:", 10))
+				continue; /* matters with fewer copies than servers, see tests/answers */
 			if (!strncmp(line + 2, "two_node:", 9))
 				continue; /* matters for two nodes, see tests/answers/names.jsonl */
 			snprintf(name, sizeof name, "%.*s", (int)strcspn(line + 2, ":"), line + 2);
