@@ -32,6 +32,7 @@ extern const char *const empty_words[];
 extern const char *const fencing_words[];
 extern const char *const restart_words[];
 extern const char *const frozen_words[];
+extern const char *const rejoin_words[];
 extern const char *const handover_words[]; /* from HANDOVER_BEFORE on */
 extern const char *const confirm_words[], *const disk_words[];
 extern const char *const coordinator_words[], *const member_changes_words[];

@@ -75,6 +75,11 @@ struct doubt {
 	 */
 	const char *restarts;
 	uint8_t level;       /* for READING_LOCATION; can be LEVEL_SHARED */
+	/*
+	 * For READING_MORE: if not 0, the doubt is about a known gap of the model instead of unseen
+	 * shards. It applies to steps with one of these actions: 1 << enum verb.
+	 */
+	uint32_t verbs;
 	struct doubted_need need;
 	/* for READING_VALUE: the setting, if `assumes` of the system lists it; otherwise NULL */
 	const struct assumed_setting *setting;

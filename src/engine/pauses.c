@@ -35,7 +35,7 @@ struct writers {
 
 static bool has_detected(const struct outcome *o)
 {
-	return o->rto_parts & (1u << RTO_DETECT | 1u << RTO_DETECT_SLOW);
+	return o->rto_parts & (1u << RTO_DETECT | 1u << RTO_DETECT_MEMBER | 1u << RTO_DETECT_SLOW);
 }
 
 static void add_writers(struct writers *w, const struct troubled *t, const struct outcome *o)

@@ -13,6 +13,7 @@ struct fixed_part {
 	uint16_t nother_sides, nparts;
 	uint32_t nplacements;
 	uint8_t final_data, final_data_if_moved, blocked_by_freeze, has_unready, has_notes, election;
+	bool uncommitted;
 	struct baseline baseline;
 };
 
@@ -46,6 +47,7 @@ static void sb_add_shard_state(struct strbuf *sb, const struct engine *e,
 	fixed.final_data = c->final_data;
 	fixed.final_data_if_moved = c->final_data_if_moved;
 	fixed.blocked_by_freeze = c->blocked_by_freeze;
+	fixed.uncommitted = c->uncommitted;
 	fixed.election = c->election;
 	fixed.has_unready = c->unready != NULL;
 	fixed.has_notes = c->notes != NULL;

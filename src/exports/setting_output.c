@@ -143,7 +143,7 @@ static bool read_value(struct slice text, const struct assumed_setting *a,
 		if (is_expected_setting(a, ret))
 			return true;
 	}
-	copy_until(text, "", ret);
+	copy_until(slice_before(text, "  "), "", ret); /* the next column of a table isn't part of it */
 	for (size_t i = 1; i < sizeof(ends) / sizeof(*ends) && strpbrk(ret, "=;|\"{}"); i++)
 		copy_until(text, ends[i], ret);
 	if (*ret && ret[strlen(ret) - 1] == ',') /* of JSON with a line for each key */
@@ -152,6 +152,24 @@ static bool read_value(struct slice text, const struct assumed_setting *a,
 	    !setting_value_fits("true", ret, NULL))
 		strcpy(ret, "true"); /* a flag without a value is on */
 	return false;
+}
+
+/* The same, also for a value for each part of a system: {"v1":"8","v2":"8"}. All must fit. */
+static bool read_value_or_values(struct slice text, const struct assumed_setting *a,
+                                 char ret[LONGEST_SETTING])
+{
+	struct slice pairs = slice_before(text, "}"), pair, key;
+
+	if (!slice_begins(text, "{\"") || pairs.len == text.len)
+		return read_value(text, a, ret);
+	while (slice_cut(&pairs, ',', &pair)) {
+		slice_cut(&pair, ':', &key);
+		while (pair.len && strchr(" \"", *pair.at))
+			pair = slice_from(pair, 1);
+		if (!read_value(pair, a, ret))
+			return false;
+	}
+	return true;
 }
 
 static struct slice value_after(const char *at, const char *end, struct slice next)
@@ -223,7 +241,7 @@ static bool read_values_in_line(struct slice line, struct slice next, uint32_t n
 		for (; at; at = find_name(slice_between(at, end), name)) {
 			ret->line = number;
 			ret->col = (uint32_t)(at - line.at - (ptrdiff_t)strlen(name)) + 1;
-			if (!read_value(value_after(at, end, next), a, ret->value))
+			if (!read_value_or_values(value_after(at, end, next), a, ret->value))
 				return false;
 		}
 	}

@@ -188,7 +188,11 @@ struct raw_need {
 };
 
 /* The service that the replicas of another service consist of; see system/replica_system.c. */
-struct replica_service { uint32_t service; const char *name, *system; };
+struct replica_service {
+	uint32_t service;
+	const char *name, *system;
+	uint8_t volume_level; /* if it has the data of the service: that of the regions; otherwise 0 */
+};
 
 /*
  * A replica above the last level. It is an error if a quorum expression or a dependency refers to a

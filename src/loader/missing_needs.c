@@ -290,6 +290,12 @@ static bool is_open(struct loader *l, const struct service *s, const struct syst
 	return needed && !(i < 32 && answered >> i & 1);
 }
 
+static bool is_about_storage(const struct system_premise *p)
+{
+	return p->service.text &&
+	       (!strcmp(p->service.text, "storage") || !strcmp(p->service.text, "volume"));
+}
+
 /* With `data_in: needs`, a dependency with any system can be the storage. */
 static bool needs_storage(const struct service *s)
 {
@@ -309,7 +315,7 @@ static bool lacks_premise(struct loader *l, const struct service *s, const struc
 		return false;
 	if (p->instead.text)
 		return is_open(l, s, system, p);
-	if (p->service.text && !strcmp(p->service.text, "storage") && needs_storage(s))
+	if (is_about_storage(p) && needs_storage(s))
 		return false;
 	return !p->service.text || !(has_dependency(l, s, p, true) || is_below(l, s, p));
 }
@@ -375,7 +381,7 @@ static void add_system_premises(struct loader *l, const struct service *s,
 
 		if (update_doubt_about_instances(l, s, system, p))
 			continue;
-		if (p->settings.n || (imported && !is_open_in_exports(l, system, p)) ||
+		if (p->settings.n || p->gap.text || (imported && !is_open_in_exports(l, system, p)) ||
 		    !lacks_premise(l, s, system, p))
 			continue;
 		if (!sb_add_formulas(&text, p->text.text, &counts, &l->arena, &why) ||

@@ -100,10 +100,19 @@ static void resolve_fallback(struct resolver *r, struct semantics *sem)
 	resolve_ack(r, QUORUM_FALLBACK_ACK, &sem->fallback);
 }
 
+static void resolve_duration(struct resolver *r, const char *text, duration *ret)
+{
+	CLEANUP(sb_release) struct strbuf sb = {0};
+	const char *why;
+
+	if (text && sb_add_formulas(&sb, text, r->counts, r->arena, &why))
+		(void)duration_parse(sb_text(&sb), ret, &why);
+}
+
 /* Sets the other fields that depend on the replicas. The loader has reported their errors. */
 static void resolve_others(struct resolver *r, struct semantics *sem)
 {
-	CLEANUP(sb_release) struct strbuf fencing = {0}, flush = {0};
+	CLEANUP(sb_release) struct strbuf fencing = {0};
 	const char *why;
 
 	if (r->texts->fencing &&
@@ -111,8 +120,8 @@ static void resolve_others(struct resolver *r, struct semantics *sem)
 		sem->fencing = !strcmp(sb_text(&fencing), "none")       ? FENCING_NONE
 		               : !strcmp(sb_text(&fencing), "operator") ? FENCING_OPERATOR
 		                                                        : FENCING_QUORUM;
-	if (r->texts->flush && sb_add_formulas(&flush, r->texts->flush, r->counts, r->arena, &why))
-		(void)duration_parse(sb_text(&flush), &sem->flush, &why);
+	resolve_duration(r, r->texts->flush, &sem->flush);
+	resolve_duration(r, r->texts->switchover, &sem->switchover);
 }
 
 uint32_t resolve_quorums(const struct model *m, const struct quorum_texts *texts,

@@ -65,7 +65,7 @@ void evaluate_doubted_requirements(const struct check *c)
 	VEC_EACH(r, &found)
 		report_requirement(c, r);
 	ARRAY_EACH(d, c->m->doubts, c->m->ndoubts)
-		if (d->reading == READING_MORE && doubt_is_open(d) && !d->is_of_exports &&
+		if (d->reading == READING_MORE && !d->verbs && doubt_is_open(d) && !d->is_of_exports &&
 		    has_requirement(c->m))
 			report_unseen_shards(c, d);
 }

@@ -9,7 +9,7 @@ aliases:
   defaultConsistencyLevel: consistency
 keywords: [regional, cosmos, cosmosdb, cosmos-db, azure-cosmosdb, documentdb]
 notes:
-  - "Strong needs three regions to survive the loss of one: writes then continue with the regions that respond (dynamic quorum). With two regions, the loss of either stops writes."
+  - "With Strong, every region acknowledges each write, so the farthest one sets the latency. It needs three regions to survive the loss of one: writes then continue with the regions that respond (dynamic quorum). With two regions, the loss of either stops writes."
   - With the other levels, only the write region acknowledges. If it is lost, up to 15 minutes of writes are lost. With bounded staleness, the limit is the configured bound, at least 5 minutes.
   - "Another region accepts writes only if service-managed failover is enabled. In a partial outage, that can take an hour or more. Without it, give the other regions the role `standby` and set `failover: manual`."
   - "Inside a region there are four replicas. They are in several zones only if the region has availability zones enabled."
@@ -18,8 +18,9 @@ assumes:
 role_names: {write-region: voter, read-region: voter}
 write: "$($consistency = 0 ? majority : 1)"
 read: 1
-ack: "$($consistency = 0 ? majority : leader)"
+ack: "$($consistency = 0 ? insync : leader)" # with Strong, every region that responds
 lag: "$($consistency = 1 ? 5m : 15m)"
 detect: 15m                       # until service-managed failover begins; assumed
+detect_member: 1m                 # until dynamic quorum leaves out a region that doesn't respond; assumed
 operator: 30m                     # without service-managed failover; assumed
 relay: region

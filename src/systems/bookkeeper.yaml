@@ -16,7 +16,7 @@ notes:
   - If E is larger than Qw, entries are striped. The simultaneous failure of any Qw bookies then loses old entries as well as recent ones. The verdict `tail` understates this loss.
   - Writes need E bookies, even if Qw copies are enough. If E is the number of all bookies, a rolling restart stops writes.
   - A new owner must fence the ledger. This requires responses from Qw - Qa + 1 bookies of every stripe.
-  - Ledger metadata is in ZooKeeper or etcd. Open ledgers continue without it until one of their bookies fails or the ledger rolls over. Then writes stop, which is not modeled.
+  - Ledger metadata is in ZooKeeper or etcd. Open ledgers continue without it until one of their bookies fails or the ledger rolls over. Then writes stop.
   - Auto-recovery copies the entries of a lost bookie to other bookies. This is not modeled.
 assumes:
   - text: a majority of ZooKeeper servers
@@ -38,6 +38,8 @@ read: $read_quorum
 ack: $ack_quorum
 leader: none            # the only writer of a ledger is its broker, not a bookie
 detect: 5s              # addEntryTimeoutSec of the client
+resume: 15s             # until clients notice that their old connections are dead
+frozen: members         # replacing a bookie changes the metadata of the ledger
 coordinator: members    # auto-recovery uses the metadata store
 repair:
   after: 0s                       # lostBookieRecoveryDelay

@@ -43,7 +43,7 @@ notes:
   - If both sides of a partition write the same row, the later timestamp wins and the other write is lost. The result depends on the clocks.
   - "Hints are kept for 3 hours (max_hint_window). A node that was down for longer needs a repair before reads with ONE are reliable: 'hints: expired' shows what happens without one."
   - Only the node that accepted a write has the hints for it. While it is down, nodes that return lack this write until a repair.
-  - ANY counts a hint as an acknowledgement, even if no replica has the write. Here ANY is modeled as ONE, which is too optimistic. SERIAL and LOCAL_SERIAL are QUORUM and LOCAL_QUORUM for conditional updates.
+  - ANY counts a hint as an acknowledgement, even if no replica has the write. faultline treats ANY as ONE, so `whatif` warns that the result can be worse, and `can` doesn't say yes. SERIAL and LOCAL_SERIAL are QUORUM and LOCAL_QUORUM for conditional updates.
   - The commit log is synced every 10 s by default (commitlog_sync periodic). If all replicas lose power at once, they lose the writes since the last sync. With batch, they lose nothing.
   - While a node joins, writes to the range that it takes over need one more acknowledgement.
   - By default, a new node can't join while a replica of its ranges is down ("Necessary replicas for strict consistency were removed"). Remove or replace the failed node first.
@@ -66,6 +66,11 @@ assumes:
     else: {read_consistency: LOCAL_ONE}
     effect: reads continue with fewer nodes, but may be old
     source: "as for writes"
+  - gap: any
+    with: {write_consistency: ANY}
+    during: [kill, drain, isolate, cut, replace]
+    text: faultline treats Cassandra's consistency level ANY as ONE
+    effect: a write is only a hint on a node that fails or is cut off
   - text: the commit log is written to disk every 10 s
     run: cqlsh -e "SELECT name, value FROM system_views.settings WHERE name = 'commitlog_sync'"
     setting: commitlog_sync

@@ -30,6 +30,10 @@ assumes:
     mode: freeze
     members: 3
     run: "ceph mon dump --format json"
+  - gap: link
+    during: [cut]
+    text: faultline assumes that Ceph's monitors mark unreachable OSDs as down
+    effect: they still reach both sides of the cut
   - text: failed OSDs are replaced
     run: ceph osd dump
     setting: [noout, norecover, nobackfill]

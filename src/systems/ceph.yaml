@@ -30,6 +30,10 @@ assumes:
     members: 3
     run: "ceph mon dump --format json"
   - {text: "a copy on each of the $(replicas) machines; Ceph usually keeps 3 (replication_factor)", copies: 3}
+  - gap: link
+    during: [cut]
+    text: faultline assumes that Ceph's monitors mark unreachable OSDs as down
+    effect: they still reach both sides of the cut
   - text: failed OSDs are replaced
     run: ceph osd dump
     setting: [noout, norecover, nobackfill]

@@ -32,6 +32,7 @@ rebuild: $data
 leader: none
 flush: 30s                        # the kernel's write-back
 detect: 60s                       # dfs.client.socket-timeout: a writer continues without the failed datanode
+handover: none                    # the namenode still hands out a datanode that was shut down
 coordinator: members              # the namenode orders new copies
 repair:
   after: 630s                     # 2 x heartbeat.recheck-interval (5 min) + 10 heartbeats of 3 s

@@ -15,6 +15,7 @@ notes:
   - The default policy uses two racks, with one replica in the first and two in the second. If both racks are lost, a block with three copies is lost. BlockPlacementPolicyRackFaultTolerant uses three racks, as with the value all of copies_apart.
   - The namenode marks a datanode as dead after 10 min 30 s (2 x 5 min + 10 x 3 s). Only then are its blocks copied to other datanodes.
   - A writer gives up a silent datanode after 70 to 75 s (dfs.client.socket-timeout, 60 s, and 5 s for each datanode of the pipeline).
+  - This also happens after a clean shutdown. If you put datanodes into maintenance state first, set handover to before.
   - It then needs another datanode. If none is left, as in a cluster of three, it gets an error and must begin a new file, for which one datanode is enough. To let it continue with the others, set dfs.client.block.write.replace-datanode-on-failure.policy to NEVER (measured with 3.5).
   - New blocks go to any datanodes that are up. Here, only the block that is being written is checked, so the verdict 'writes no' is too pessimistic. The verdict `data` is accurate.
   - hflush writes to the memory of all datanodes in the pipeline, not to disk. If they all lose power at once, the data is lost. hsync prevents this.
@@ -49,6 +50,8 @@ leader: none
 relay: rack                       # each datanode of the pipeline forwards a block to the next, rack by rack
 flush: $flushed_by
 detect: 75s                       # dfs.client.socket-timeout (60 s), and 5 s for each datanode of the pipeline
+handover: none                    # the namenode still hands out a datanode that was shut down
+resume: 60s                       # a namenode without its journal exits, and has to start again
 copies_apart: two                 # BlockPlacementPolicyDefault: two racks
 coordinator: members              # the namenode orders new copies
 repair:

@@ -1,10 +1,17 @@
 about: a log, acknowledged by its leader alone (acks=1)
 source: "Apache Kafka 4.1 documentation, producer config acks, replica.lag.time.max.ms, 2025; read 2026-11"
 like: kafka
+params:
+  version:              # since 3.7, consumers see a record only when min.insync.replicas have it
+    default: 4.1
+    versions:
+      2.0: any
+      3.7: "$(number($min_insync) ? $(min($min_insync, replicas)) : $min_insync)"
+      4.1: "$(number($min_insync) ? $(min($min_insync, replicas)) : $min_insync)"
 notes:
   - If the leader fails, records that the followers had not fetched are permanently lost. The producer gets no error, because they were acknowledged.
   - A leader that is isolated from the controllers continues to acknowledge writes until it learns of its replacement. These writes are truncated when it returns. With acks=all this can't happen, because the in-sync set can't shrink without a controller.
-  - An orderly shutdown of the leader can also lose the writes of some tenths of a second, which it acknowledges while it hands over. Here, it loses nothing.
+  - Even a clean shutdown of the leader can lose the writes that it acknowledges while it hands over, usually a few tenths of a second. The RPO shows `lag`, which is the upper bound.
   - min.insync.replicas does not stop these writes. Since Kafka 3.7, consumers see them only when enough replicas are in sync.
   - An in-sync follower may be behind by up to replica.lag.time.max.ms, 30 s. Normally the lag is well below a second. Set `lag` to your measured value.
 assumes:
@@ -31,6 +38,9 @@ assumes:
     effect: a failed leader takes more records with it than the program says
     source: "apache/kafka server ReplicationConfigs.java (30000)"
 write: any
+read: $version
+stale: committed        # consumers only get records below the high watermark
 ack: leader
+handover: lossy
 fencing: none
 lag: $replica_lag_time

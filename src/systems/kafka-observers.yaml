@@ -8,7 +8,7 @@ notes:
   - The half datacenter has a controller and no data. Without it, losing one site can lose the majority of controllers, and no leader can be elected.
   - Only observers that have caught up are promoted. Nothing is lost while one synchronous replica is up. Here, a standby can also take over when none is left. Confluent does this only in an unclean election. The data verdict then shows the loss.
   - Automatic promotion requires version 2 of the placement constraints. With version 1, observers are never promoted, and there is no error.
-  - When the failed replicas return, promoted observers must be demoted manually or by policy. Here they remain promoted.
+  - When the failed replicas return, promoted observers leave the in-sync set automatically. In faultline, they keep their seats.
 role_names: {observer: standby}
 failover: auto
 promote: 1s             # not published

@@ -50,6 +50,7 @@ confirm: $method
 lag: 1s                 # of asynchronous standbys: measure
 detect: 60s             # wal_sender_timeout
 operator: 30m           # time until an operator decides: set your own
+resume: 5s              # wal_retrieve_retry_interval: until a standby connects again
 promote: 10s            # assumed
 start_command: pg_ctl promote
 handover_command: stop writes, promote a synchronous standby, and let the old primary follow it

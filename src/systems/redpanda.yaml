@@ -23,6 +23,9 @@ params:
   write_caching:                  # write_caching_default or write.caching: are writes acknowledged before they are on disk?
     default: false
     choices: {false: 0s, true: 100ms} # raft_replica_max_flush_delay_ms
+  partition_autobalancing_mode:   # only continuous, which needs an enterprise license, moves the replicas of failed brokers
+    default: node_add
+    choices: {"off": never, node_add: never, continuous: 15m} # partition_autobalancing_node_availability_timeout_sec
 aliases:
   write_caching_default: write_caching
   write.caching: write_caching
@@ -32,10 +35,13 @@ notes:
   - Redpanda has no in-sync set like Kafka. acks=all means a majority of the replicas, regardless of min.insync.replicas. With three replicas, reads and writes need two.
   - "With acks=1, the leader acknowledges alone. To model this, set `ack: leader` and a `lag`."
   - If a partition permanently loses its majority, an operator recovers it from the best remaining replica (`accept`).
-  - "Use an odd replication factor. The default for topics in production is 3."
+  - "Use an odd replication factor. New topics get one replica unless you raise default_topic_replications."
 role_names: {follower: voter, witness: voter, arbiter: voter, tiebreaker: voter}
 read_from: one                    # the leader
 coordinator: members              # partitions elect their leaders; the controller places the replicas
 flush: $write_caching
 detect: 1.5s                      # election_timeout_ms
 elect: 300ms                      # random delay between elections
+repair:
+  after: $partition_autobalancing_mode
+  fill: 80%                       # partition_autobalancing_max_disk_usage_percent

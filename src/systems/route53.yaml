@@ -12,6 +12,7 @@ notes:
   - An endpoint is healthy if more than 18 % of the checkers can reach it. A partial network outage may not trigger a failover.
   - If all endpoints are unhealthy, Route 53 returns all of them.
   - The control plane is in us-east-1. While it is down, records can't be changed. Use health checks or Application Recovery Controller for failover, not API calls.
+  - Route 53 treats a clean shutdown like a crash. If you take an endpoint out of the records and wait for the TTL before you stop it, set handover to before.
   - A record without a health check never fails over.
 write: 1
 read: 1
@@ -19,3 +20,4 @@ rebuild: 0
 leader: none
 detect: $health_checks
 reroute: $ttl
+handover: none                    # only health checks and the TTL move clients, also after a clean shutdown

@@ -3,13 +3,19 @@ source: "TiKV configuration file, raftstore (raft-base-tick-interval 1s, raft-el
 like: raft
 params:
   max_store_down_time: 30m        # max-store-down-time: the replicas of a failed store are replaced after this time
+  isolation_level: none           # a level of which no domain gets a second replica
+  version:                        # since 8.5.5, a store moves its leaders away when it shuts down (graceful-shutdown-timeout)
+    default: 8.5.5
+    versions: {"3.0": none, "8.5.5": before}
 aliases:
+  isolation-level: isolation_level
   max-store-down-time: max_store_down_time
   max-replicas: replication_factor
   replication.max-replicas: replication_factor
 keywords: [tidb]
 notes:
   - Followers wait for a random time of 10 to 20 s before an election. detect and elect together are the longer time.
+  - Before 8.5.5, a store that is shut down keeps its leaders, so writes pause as after a crash. Set `version`, or evict the leaders first, as TiUP and the operator do during upgrades.
   - Learners hold data but don't vote. A column store of learners (TiFlash) does not help writes.
   - Placement rules with the role `follower` forbid a leader at that location. A region stops if it has a majority but no replica that can lead.
   - With isolation-level, the scheduler leaves a replica missing if it would otherwise place two in one zone. With three zones and three replicas, nothing is repaired while a zone is down.
@@ -42,10 +48,13 @@ role_names: {follower: follower, tiflash: learner}
 read_from: one                    # the leader, by its lease
 detect: 10s
 elect: 10s
+handover: $version
+handover_command: pd-ctl scheduler add evict-leader-scheduler STORE-ID
 coordinator: members              # regions elect their leaders; PD schedules their peers
 member_changes: majority          # "unsafe to perform conf change"
 start_empty: accept               # tikv-ctl recreate-region
 repair:
   after: $max_store_down_time
+  apart: $isolation_level
   fill: 80%                       # low-space-ratio
-  speed: 25MB/s                  # store limit: 15 regions of 96 MiB a minute
+  speed: 67MB/s                   # store limit: 15 regions of 256 MiB a minute; older releases have 96 MiB

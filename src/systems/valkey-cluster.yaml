@@ -15,6 +15,14 @@ assumes:
     other: ["yes"]
     effect: with an append-only file, a power loss of a shard loses a second instead of an hour
     source: "valkey-io/valkey src/config.c (appendonly no)"
+  - text: snapshots are taken at all
+    run: valkey-cli -h HOST CONFIG GET save
+    setting: save
+    expect: ["?*"]
+    other: [""]
+    else: {snapshots: never}
+    effect: without snapshots and append-only file, a node loses its data whenever it stops
+    source: "valkey-io/valkey src/server.c (3600 1 300 100 60 10000)"
   - text: shards that continue without the others
     instead: "with cluster-require-full-coverage yes, the default, all shards stop if one has no master"
     unless: [cluster-require-full-coverage]

@@ -24,7 +24,7 @@ assumes:
     setting: save
     expect: ["?*"]
     other: [""]
-    else: {snapshots: 31536000}
+    else: {snapshots: never}
     effect: without snapshots and append-only file, a primary that restarts is empty, and its replicas copy that
     source: "valkey-io/valkey src/server.c (3600 1 300 100 60 10000); Redis documentation, replication, on primaries without persistence"
   - text: the primary accepts writes without replicas

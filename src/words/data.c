@@ -32,7 +32,9 @@ static void add_recent_loss(struct strbuf *sb, const struct semantics *sem,
                             const struct shard_why *w)
 {
 	sb_add(sb, "recent writes may be lost: ");
-	if (w->set_discarded)
+	if (w->set_discarded && sem->quorums.ack_rule == ACK_LEADER && w->viewpoint == NO_PEER)
+		sb_add(sb, "the old leader acknowledged them alone, and the new one may lack them");
+	else if (w->set_discarded)
 		sb_addf(sb, "%s continued without %u of the %u replicas that acknowledged them",
 		        subject_of(w), w->set_discarded, w->set_before);
 	else if (w->voted_empty && w->set_unflushed < w->set_before && !w->set_lost)

@@ -460,7 +460,7 @@ void sb_add_harms(struct strbuf *sb, const struct maintenance_question *q,
 static const char *harm_to_unlisted(const struct doubt *d, enum shard_harm harm)
 {
 	if (d->reading == READING_MORE)
-		return "it would stop";
+		return d->verbs ? "the real cluster can do worse than the simulation" : "it would stop";
 	if (d->reading == READING_BUDGET)
 		return "the drain would never end";
 	return harm == HARM_HEADROOM ? "their quorum would have too little headroom" :

@@ -105,7 +105,10 @@ static void add_reason(struct strbuf *sb, const struct state *s, const struct re
 		sb_add_phrase(sb, m, "every {kind %u} that is up has a replica already", level);
 		break;
 	case WAITS_SPREAD:
-		sb_add_phrase(sb, m, " has no other {kind %u} that 'spread' allows", level);
+		if (sv->repair.apart && !sv->repair.must_spread)
+			sb_add_phrase(sb, m, " puts no two replicas in one {kind %u}", sv->repair.apart);
+		else
+			sb_add_phrase(sb, m, " has no other {kind %u} that 'spread' allows", level);
 		break;
 	default:
 		sb_add_phrase(sb, m, " fills no {kind %u} above %u%%", level, sv->repair.fill);

@@ -285,8 +285,8 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 	static const char *const seats[] = {"quorum", "refill", "operator", "shard"};
 	static const char *const empties[] = {"votes", "follows", "leads", "wipes", "quorum"};
 	static const char *const restarts[] = {"all", "last", "clean", "manual", "component", "any"};
-	static const char *const handovers[] = {"before", "announced", "none"};
-	static const char *const frozens[] = {"leader", "stops"};
+	static const char *const handovers[] = {"before", "announced", "none", "lossy"};
+	static const char *const frozens[] = {"leader", "stops", "members"};
 	static const char *const changes[] = {"majority", "healthy", "acknowledged", "present", "others"};
 
 	sb_addf(sb, "    failover: %s\n", plays(p, PLAY_SEATS) && rng_percent(r, 25) ? PICK(r, seats) : PICK(r, failovers));
@@ -303,9 +303,13 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 	if (plays(p, PLAY_RETURN) && rng_percent(r, 30))
 		sb_add(sb, "    blame: stale\n");
 	if (plays(p, PLAY_RETURN) && rng_percent(r, 30))
-		sb_add(sb, "    rejoin: late\n");
+		sb_add(sb, r->state & 1 ? "    rejoin: late\n" : "    rejoin: late-vote\n");
 	if (plays(p, PLAY_RETURN) && rng_percent(r, 30))
 		sb_addf(sb, "    elect_after_cut: 50s\n    detect_slow: %s\n", r->state & 1 ? "40s" : "1ms");
+	if (plays(p, PLAY_RETURN) && r->state % 11 < 4)
+		sb_addf(sb, "    resume: 15s\n    recreate: 7m\n    detect_member: %s\n", r->state & 2 ? "25s" : "3s");
+	if (plays(p, PLAY_HANDOVER) && r->state % 7 < 3)
+		sb_add(sb, "    switchover: 6s\n");
 	if (plays(p, PLAY_REBOOT) && rng_percent(r, 30))
 		sb_add(sb, "    after_crash: rejoins\n");
 	if (plays(p, PLAY_RETURN) && r->state % 5 == 1)
@@ -323,7 +327,8 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 	if (plays(p, PLAY_UNCLEAN) && rng_percent(r, 15))
 		sb_add(sb, "    catch_up: new\n");
 	if (plays(p, PLAY_FLUSH) && rng_percent(r, 30))
-		sb_add(sb, rng_percent(r, 70) ? "    flush: 10s\n" : "    flush: 10s\n    unflushed: leader\n");
+		sb_addf(sb, "    flush: %s\n%s", plays(p, PLAY_REPLACE) && r->state % 4 == 0 ? "never" : "10s",
+		        r->state % 7 < 5 ? "" : "    unflushed: leader\n");
 	if (plays(p, PLAY_EMPTY) && rng_percent(r, 40))
 		sb_addf(sb, "    empty: %s\n", PICK(r, empties));
 	if (plays(p, PLAY_EMPTY) && rng_percent(r, 40))
@@ -373,6 +378,8 @@ static void add_repair(struct strbuf *sb, const struct plan *p, struct rng *r)
 	sb_add(sb, "    repair: {after: 5m");
 	if (rng_percent(r, 20))
 		sb_addf(sb, ", except: [%s]", plan_levels[rng_below(r, p->nlevels)]);
+	if (r->state % 5 == 0)
+		sb_addf(sb, ", apart: %s", plan_levels[r->state / 5 % p->nlevels]);
 	if (rng_percent(r, 20))
 		sb_addf(sb, ", least: %u%%", 25 * (1 + rng_below(r, 4)));
 	if (rng_percent(r, 40))
@@ -388,6 +395,7 @@ static uint32_t add_fields(struct planned_service *s, const struct plan *p, stru
 {
 	static const unsigned rebuilds[] = {0, 1, 1, 1, 1, 1, 2, 2, 3};
 	static const char *const expressions[] = {"write", "read"};
+	static const char *const stales[] = {"serve", "synced", "committed"};
 	bool leader = rng_percent(r, 70);
 	/* one voter is enough to write, and fencing is off */
 	bool splits = plays(p, PLAY_UNFENCED) && rng_percent(r, 20);
@@ -409,7 +417,7 @@ static uint32_t add_fields(struct planned_service *s, const struct plan *p, stru
 	sb_addf(&sb, "    rebuild: %u\n    leader: %s\n", PICK(r, rebuilds), leader ? "one" : "none");
 	add_failover(&sb, p, r);
 	if (rng_percent(r, 40))
-		sb_addf(&sb, "    stale: %s\n", plays(p, PLAY_RETURN) && r->state & 1 ? "synced" : "serve");
+		sb_addf(&sb, "    stale: %s\n", !plays(p, PLAY_RETURN) ? "serve" : stales[r->state % 3]);
 	if (splits || (plays(p, PLAY_UNFENCED) && rng_percent(r, 25)))
 		sb_addf(&sb, "    fencing: %s\n", rng_percent(r, 75) ? "none" : "operator");
 	if (plays(p, PLAY_FALLBACK) && rng_percent(r, 30))

@@ -70,7 +70,7 @@ bool cases_are_overridden(void);
 #define PLAY_STOP (1u << 22)
 #define PLAY_REBOOT (1u << 23)    /* kills and heals a place in the same step */
 #define PLAY_CONFIRM (1u << 24)   /* confirm: chosen and each-other */
-/* blame, rejoin, elect_after_cut, detect_slow, and the end of the fallback mode with its leader */
+/* blame, rejoin, times such as detect_slow and resume, and the end of the fallback with its leader */
 #define PLAY_RETURN (1u << 25)
 #define PLAY_MEMBERS (1u << 26)   /* add and remove, and member_changes */
 /* the action repair, all fields of `repair`, and `system`, `spread`, `size`, `capacity`, `used` */

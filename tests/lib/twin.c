@@ -267,6 +267,19 @@ static bool all_restart(const struct work *k, uint32_t shard)
 	       && !(k->found[shard].running & members_up(k->m, k->w, shard) & ~k->restarted[shard]);
 }
 
+/* With flush: never, replicas that stop are as empty as replaced ones. */
+static void empty_memories(struct work *k)
+{
+	for (uint32_t g = 0; g < k->m->nshards; g++) {
+		struct shard_facts s = shard_facts_of(k->m, g);
+		set stopping = ~members_up(k->m, k->w, g) | k->restarted[g];
+
+		for (uint32_t i = 0; i < s.n && s.sem->flush == DURATION_NONE && s.sem->min_fragments; i++)
+			if (has(stopping, i) && s.listed_roles[i] != ROLE_ARBITER)
+				empty_disk(&k->found[g], i);
+	}
+}
+
 /* Returns the voting members of the last in-sync set. */
 static set last_write_set(const struct shard_facts *s, const struct shard_condition *g)
 {
@@ -333,6 +346,7 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 				w->shards[g].stopped = 0;
 	memcpy(k.found, w->shards, m->nshards * sizeof(*k.found));
 	find_restarted(&k, killed);
+	empty_memories(&k);
 	for (uint32_t g = 0; g < m->nshards; g++) {
 		struct shard_facts s = shard_facts_of(m, g);
 
@@ -424,6 +438,7 @@ static set members_waiting(const struct work *k, const struct shard_facts *s, ui
                            const struct shard_condition *g, struct dependency_assumptions how, bool accept)
 {
 	set last = last_write_set(s, g), up = members_up(k->m, k->w, shard) & ~g->stopped;
+	set eligible = last | (g->uncommitted ? members_with(&g->now.config, ACKNOWLEDGES) & twin_electorate(s, &g->now.config) : 0);
 
 	switch (s->sem->restart) {
 	case RESTART_LAST:
@@ -431,8 +446,8 @@ static set members_waiting(const struct work *k, const struct shard_facts *s, ui
 	case RESTART_ALL:
 		return accept || last & ~k->waits[shard] || !(last & (~up | g->empty)) ? 0 : k->waits[shard] & up;
 	case RESTART_CLEAN:
-		return accept || s->sem->unclean || last & up & ~g->empty & (~k->waits[shard] | g->drained | g->rested)
-		               || !(last & (~up | g->empty)) || !(last & ~(up & g->empty))
+		return accept || s->sem->unclean || last & up & ~g->empty & (~k->waits[shard] | (g->drained & ~g->aborted) | g->rested)
+		               || !(eligible & (~up | g->empty)) || (last && !(last & ~(up & g->empty)))
 		           ? 0
 		           : k->waits[shard] & up;
 	case RESTART_MANUAL:

@@ -389,7 +389,8 @@ static struct shard_condition carried_situation(const struct shard_facts *was, c
 	struct shard_condition next = {
 		.now = carried_basis(was, is, &g->now, r), .down = carried(r, g->down) | new, .present = carried(r, g->present),
 		.empty = carried(r, g->empty), .starting = carried(r, g->starting), .waiting = carried(r, g->waiting),
-		.left = carried(r, g->left), .missed = carried(r, g->missed), .serving = carried(r, g->serving),
+		.left = carried(r, g->left), .caught_up = carried(r, g->caught_up), .aborted = carried(r, g->aborted),
+		.uncommitted = g->uncommitted, .serving = carried(r, g->serving),
 		.paused = carried(r, g->paused), .running = carried(r, g->running), .alive = carried(r, g->alive),
 		.stuck = g->stuck, .outcome = g->outcome, .own_rto = g->own_rto,
 		.stopped = carried(r, g->stopped), .drained = carried(r, g->drained), .lost_quorum = g->lost_quorum,

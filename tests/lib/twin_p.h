@@ -84,6 +84,7 @@ struct basis {
 	uint32_t leader, chosen;  /* `chosen` is the step in which the leader was chosen */
 	bool fallback;            /* in fallback mode */
 	bool wrote;               /* accepted writes in the last step */
+	bool handed_over;         /* another member has the writes of the leader, whatever happens to it */
 	bool moved;               /* the leadership may have moved, so it isn't known which replica led */
 };
 
@@ -103,7 +104,9 @@ struct shard_condition {
 	set paused;           /* partial: pause; stopped until they see every member */
 	set stopped;          /* by `stop`, until a heal, a replacement or an accept */
 	set drained;          /* drained, but not killed */
-	set missed;           /* followers that were killed or unreachable when the leader was drained */
+	set caught_up;        /* got the last writes of a drained leader, and no other one leads yet */
+	set aborted;          /* restart: clean; were drained while the shard was frozen */
+	bool uncommitted;     /* stale: committed; readers couldn't see its last writes */
 	set rested;           /* restart: clean; were drained, and lack a dependency to start */
 	set joining;          /* learners that became voters, and wait until the others acknowledge that */
 	/* blame: stale; members that left while others lacked writes, and these others */

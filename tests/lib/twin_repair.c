@@ -484,6 +484,7 @@ static enum repair_wait find_machine(const struct repairing *r, uint32_t shard, 
 	unsigned level = s.m->domains[members->places[replica]].level;
 	uint64_t size = size_at(r->file, &s, members->roles[replica], members->homes[replica]);
 	bool *candidates = xcalloc(s.m->ndomains, sizeof(*candidates));
+	const struct spread_goal apart = {.level = s.service->repair.apart, .kind = SPREAD_AT_MOST, .count = 1};
 
 	for (domain_id d = 1; d < s.m->ndomains; d++) {
 		if (!is_machine_of(r->file, service, level, d) || !is_up(r->w, d) || has_member(members, d)
@@ -491,6 +492,8 @@ static enum repair_wait find_machine(const struct repairing *r, uint32_t shard, 
 			continue;
 		all++;
 		candidates[d] = !s.service->repair.must_spread || !breaks_any(r->w, s.service, members, before, d);
+		if (s.service->repair.apart)
+			candidates[d] &= !breaks(r->w, &apart, members, before, d);
 		n += candidates[d];
 	}
 	*ret = NO_DOMAIN;

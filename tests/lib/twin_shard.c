@@ -14,7 +14,8 @@ const struct quorums *twin_quorums_of(const struct shard_facts *s, bool fallback
 /* Frozen shards with a leader can't make decisions. Without a leader, there are none to make. */
 static bool is_frozen(const struct shard_facts *s, const struct sight *sight)
 {
-	return sight->left.frozen && s->sem->has_leader && s->sem->coordinator != COORDINATOR_MEMBERS;
+	return sight->left.frozen
+	       && (s->sem->frozen == FROZEN_MEMBERS || (s->sem->has_leader && s->sem->coordinator != COORDINATOR_MEMBERS));
 }
 
 /*
@@ -24,7 +25,7 @@ static bool is_frozen(const struct shard_facts *s, const struct sight *sight)
  */
 static bool is_stuck(const struct shard_facts *s, const struct basis *b, const struct sight *sight, bool stuck_before)
 {
-	bool insync = twin_quorums_of(s, b->fallback)->ack_rule == ACK_INSYNC;
+	bool insync = twin_quorums_of(s, b->fallback)->ack_rule == ACK_INSYNC || s->sem->frozen == FROZEN_MEMBERS;
 
 	if (s->sem->has_leader && s->sem->failover == FAILOVER_OPERATOR && !has(sight->live, b->leader))
 		return true;
@@ -113,7 +114,11 @@ static enum answer can_read_alone(const struct shard_facts *s, const struct rule
 	set live = r->sight.live;
 	set readable = promoted || writes_by_itself(s) ? voters(c) : write_set & members_with(c, HOLDS_DATA);
 	enum answer quorum = twin_satisfied(s, &r->q->read, c, live & members_with(c, VOTES));
+	set missing = members_with(c, ACKNOWLEDGES) & twin_electorate(s, c) & ~live;
 
+	if (s->sem->reads_committed && size_of(live & readable) >= twin_at_least_one(s->sem->min_fragments)
+	    && (quorum == ANSWER_NO || (missing && is_frozen(s, &r->sight))))
+		return ANSWER_STALE;
 	if (quorum != ANSWER_NO && size_of(live & readable) >= s->sem->min_fragments)
 		return quorum;
 	if (s->sem->serves_stale && size_of(live & members_with(c, IS_COPY)) >= twin_at_least_one(s->sem->min_fragments))
@@ -205,7 +210,7 @@ bool twin_promote(const struct shard_facts *s, struct config *c, const struct ru
 {
 	struct queue standbys = {0}, seats = {0};
 
-	queue_takers(&standbys, r, in_role(c, ROLE_STANDBY));
+	queue_takers(&standbys, r, in_role(c, ROLE_STANDBY) & (s->sem->restart == RESTART_ALL ? r->followers : ~(set)0));
 	queue_members(&seats, ~r->sight.live & in_role(c, ROLE_VOTER));
 	return s->sem->failover == FAILOVER_AUTO && !is_frozen(s, &r->sight)
 	       && promote_as_few_as_needed(s, c, r, &standbys, &seats, 1) != NOBODY;
@@ -630,8 +635,9 @@ static enum data_verdict data_of(const struct shard_facts *s, const struct basis
 {
 	uint32_t rebuild = s->sem->min_fragments;
 	uint32_t copies = size_of(present & members_with(&b->config, IS_COPY));
+	set replicated = b->handed_over && rebuild == 1 ? only(b->leader) : 0;
 
-	if (copies >= rebuild && each_subset_keeps_enough(s, b, ~b->gone & ~old))
+	if (copies >= rebuild && each_subset_keeps_enough(s, b, (~b->gone & ~old) | replicated))
 		return DATA_SAFE;
 	if (size_of(present & b->write_set & members_with(&b->config, HOLDS_DATA)) >= rebuild)
 		return DATA_RECENT_LOST;
@@ -732,6 +738,7 @@ static void remember_loss(struct shard_condition *g, const struct basis *b)
 	struct basis verdict = *b;
 
 	verdict.gone = g->empty;
+	verdict.handed_over = false;
 	for (uint32_t i = 0; i < g->nremembered; i++)
 		if (same_basis(&g->remembered[i], &verdict))
 			return;
@@ -753,9 +760,11 @@ static set gap_of(const struct shard_facts *s, const struct basis *b, set empty)
  * A loss is remembered, and evaluated in each step again, because replicas may come back with the
  * data. It becomes final when the shard has a leader and accepts writes, or after an accept. `then`
  * has the sides before the step, with the reported one first. A basis with a gap is remembered, too.
+ * A loss in this step is at least the writes of the time `unnoticed`.
  */
 static struct verdict evaluate_all_data(const struct shard_facts *s, struct shard_condition *g,
-                                        const struct basis *then, struct remains step, bool becomes_final)
+                                        const struct basis *then, struct remains step, duration unnoticed,
+                                        bool becomes_final)
 {
 	struct remains all = {step.present, step.live, 0, step.leader};
 	struct verdict worst = g->final;
@@ -773,8 +782,11 @@ static struct verdict evaluate_all_data(const struct shard_facts *s, struct shar
 	/* each side of a split brain is evaluated with its own in-sync replicas */
 	for (uint32_t i = 0; i <= g->nrivals; i++) {
 		struct verdict moved = evaluate_if_moved(s, &then[i], i ? all : step);
+		struct verdict own = evaluate_data(s, &then[i], i ? all : step);
 
-		worst = twin_worst_of(worst, evaluate_data(s, &then[i], i ? all : step));
+		if (!i && own.data != DATA_SAFE)
+			own.rpo = duration_max(own.rpo, unnoticed);
+		worst = twin_worst_of(worst, own);
 		g->if_moved = twin_worst_of(g->if_moved, moved);
 		if (moved.data != DATA_SAFE || gap_of(s, &then[i], g->empty))
 			remember_loss(g, &then[i]);
@@ -1174,7 +1186,7 @@ struct judging {
 	bool was_stuck;       /* before the step, because a dependency froze it */
 	bool lost_title;      /* the leader was removed */
 	bool fallback_ended;  /* the leader that had the fallback mode in memory stopped or restarted */
-	set missed;           /* didn't get the last writes of a leader that is drained */
+	bool handed_over;     /* the new leader has the last writes of a drained one, or else any member */
 	set started;          /* were down before the step, or restarted in it */
 	set stayed;           /* after_crash: rejoins; have not failed since they were in sync */
 	bool united;          /* there was no split brain before the step */
@@ -1232,7 +1244,7 @@ static set waited_for(const struct judging *h, const struct basis *settled)
  * Returns how long it takes to detect these replicas. Those that the coordinator still reaches are only slow: it is a
  * dependency with freeze, or it is where both sides meet.
  */
-static duration time_to_detect(const struct judging *h, set waited)
+static duration time_to_detect(const struct judging *h, set waited, duration if_down)
 {
 	const struct sight *own = &h->sc.from[h->v.viewer];
 	set slow = waited & h->sc.live & ~own->reach & (has_coordinator(h->s) ? ~(set)0 : own->meets);
@@ -1242,7 +1254,7 @@ static duration time_to_detect(const struct judging *h, set waited)
 			slow &= ~only(i);
 	if (!(waited & ~slow))
 		return h->s->sem->detect_slow;
-	return duration_max(h->s->sem->detect, slow ? h->s->sem->detect_slow : 0);
+	return duration_max(if_down, slow ? h->s->sem->detect_slow : 0);
 }
 
 /* With rejoin: late, writes wait for replicas that started, if the others are no quorum. */
@@ -1252,7 +1264,8 @@ static bool waits_for_started(const struct judging *h)
 
 	others.sight.left = (struct dependency_limits){.no_writes = false};
 	others.sight.live &= ~h->started;
-	return h->s->sem->rejoins_late
+	return (h->s->sem->rejoin == REJOIN_LATE
+	        || (h->s->sem->rejoin == REJOIN_LATE_VOTE && h->verdict.leader != h->decided.leader))
 	       && twin_can_write(h->s, &others, &h->verdict.config, h->verdict.write_set) == ANSWER_NO;
 }
 
@@ -1273,7 +1286,7 @@ static duration rto_with_leader(const struct judging *h, const struct basis *set
 		if (!waited_for(h, settled))
 			return elected ? sem->elect : 0;
 		/* the leader chooses another member to confirm */
-		return duration_add(time_to_detect(h, waited_for(h, settled)),
+		return duration_add(time_to_detect(h, waited_for(h, settled), sem->detect_member),
 		                    elected || sem->confirm == CONFIRM_CHOSEN ? sem->elect : 0);
 	}
 	if (!leader_left_in_order(h) || sem->handover == HANDOVER_NONE)
@@ -1281,8 +1294,9 @@ static duration rto_with_leader(const struct judging *h, const struct basis *set
 	/* the new leader waits for other members, as the old one would have */
 	set waited = waited_for(h, settled);
 	bool announced = sem->handover == HANDOVER_ANNOUNCED;
-	return sum(waited ? time_to_detect(h, waited) : 0,
-	           announced || (waited && sem->confirm == CONFIRM_CHOSEN) ? sem->elect : 0, announced ? sem->reroute : 0);
+	duration moving = announced ? sem->reroute : sem->handover == HANDOVER_BEFORE ? sem->switchover : 0;
+	return sum(waited ? time_to_detect(h, waited, sem->detect_member) : 0,
+	           announced || (waited && sem->confirm == CONFIRM_CHOSEN) ? sem->elect : 0, moving);
 }
 
 /* The others have known for long that they lost their quorum, so they only elect a leader. */
@@ -1313,8 +1327,8 @@ static duration rto_promoted(const struct judging *h)
 	set waited = (unseated & noticed) | (left && sem->handover == HANDOVER_NONE ? only(h->decided.leader) : 0);
 
 	if (left && !waited && sem->handover == HANDOVER_BEFORE)
-		return 0;
-	return sum(waited ? time_to_detect(h, waited) : 0, sem->promote, sem->reroute);
+		return sem->switchover;
+	return sum(waited ? time_to_detect(h, waited, sem->detect) : 0, sem->promote, sem->reroute);
 }
 
 /* The time of an operator is added in twin.c. */
@@ -1322,7 +1336,20 @@ static duration rto_stopped(const struct judging *h)
 {
 	const struct semantics *sem = h->s->sem;
 
+	if (!sem->min_fragments && !h->sc.present)
+		return sem->recreate;
 	return h->data.data == DATA_BACKUP ? sum(sem->detect, sem->restore, sem->reroute) : DURATION_NONE;
+}
+
+/* Returns the members that clients of a shard without a leader still try to use. */
+static set silently_gone(const struct judging *h, const struct basis *settled)
+{
+	set gone = h->killed | stopped(h);
+
+	if (h->s->sem->handover != HANDOVER_NONE)
+		return gone;
+	gone |= h->sc.live & ~h->sc.from[h->v.viewer].reach & h->verdict.write_set & ~settled->write_set;
+	return gone | (h->served & h->sc.drained);
 }
 
 static duration rto_going_on(const struct judging *h, const struct basis *settled)
@@ -1339,17 +1366,16 @@ static duration rto_going_on(const struct judging *h, const struct basis *settle
 	if (sem->has_leader)
 		return rto_with_leader(h, settled);
 	/* without a leader, failed voters matter, members that writes wait for, and arbiters of a component */
-	duration reroute = (h->killed | stopped_without_notice(h, settled)) & voters(&h->verdict.config) ? sem->reroute : 0;
+	duration reroute = (silently_gone(h, settled) | stopped_without_notice(h, settled)) & voters(&h->verdict.config) ? sem->reroute : 0;
 	if (waited_for(h, settled))
-		return duration_add(time_to_detect(h, waited_for(h, settled)), reroute);
-	noticed = h->killed & voters(&h->verdict.config);
-	if (sem->restart == RESTART_COMPONENT)
-		noticed |= h->killed & twin_electorate(h->s, &h->verdict.config);
+		return duration_add(time_to_detect(h, waited_for(h, settled), sem->detect_member), reroute);
+	noticed = silently_gone(h, settled) & voters(&h->verdict.config);
+	if (sem->restart == RESTART_COMPONENT || sem->blames)
+		noticed |= silently_gone(h, settled) & twin_electorate(h->s, &h->verdict.config);
 	return noticed ? duration_add(sem->detect, reroute) : 0;
 }
 
-/* Returns the RTO without the time that dependencies need. */
-static duration rto_of(const struct judging *h, const struct basis *settled)
+static duration rto_of_recovery(const struct judging *h, const struct basis *settled)
 {
 	const struct semantics *sem = h->s->sem;
 	duration rto;
@@ -1363,6 +1389,14 @@ static duration rto_of(const struct judging *h, const struct basis *settled)
 	return h->answers.fallback && (!h->before.fallback || h->fallback_ended) ? duration_add(sem->fallback_after, rto) : rto;
 }
 
+/* Returns the RTO without the time that dependencies need. */
+static duration rto_of(const struct judging *h, const struct basis *settled)
+{
+	bool resumes = h->answers.writes != ANSWER_NO && !h->found.wrote && h->t->step;
+
+	return duration_max(rto_of_recovery(h, settled), resumes ? h->s->sem->resume : 0);
+}
+
 /* Returns whether the RTO would be longer if failures were detected later. */
 static bool has_detected(const struct judging *h, const struct basis *settled)
 {
@@ -1371,6 +1405,7 @@ static bool has_detected(const struct judging *h, const struct basis *settled)
 	struct judging then = *h;
 
 	late.detect = duration_add(late.detect, 1);
+	late.detect_member = duration_add(late.detect_member, 1);
 	late.detect_slow = duration_add(late.detect_slow, 1);
 	s.sem = &late;
 	then.s = &s;
@@ -1847,15 +1882,6 @@ static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 	prefer_members_that_stayed(h, b);
 }
 
-/* A drained leader sends its last writes to its followers before it stops. */
-static bool leader_handed_over(struct judging *h)
-{
-	uint32_t old = h->before.leader;
-
-	return has(h->sc.drained & h->sc.present & sight_of(h)->reach & ~h->sc.paused, old)
-	       && has(h->before.followers & ~h->missed, h->verdict.leader);
-}
-
 /* Returns the in-sync replicas whose writes are lost because the shard continues without them. */
 static set find_lost_members(struct judging *h)
 {
@@ -1868,7 +1894,7 @@ static set find_lost_members(struct judging *h)
 
 		return agree && !(h->before.write_set & ~h->sc.blank & h->v.r.sight.live) ? ~(set)0 : gone;
 	}
-	if (has(h->before.write_set & ~h->sc.blank, h->verdict.leader) || leader_handed_over(h))
+	if (has(h->before.write_set & ~h->sc.blank, h->verdict.leader) || h->handed_over)
 		return gone;
 	/*
 	 * an elected leader gets missing writes from replicas that it reaches; others continue with
@@ -1898,13 +1924,21 @@ static struct verdict evaluate_overwritten(const struct judging *h, struct shard
 }
 
 /* `then` has the sides before the step. */
-static void evaluate_loss(struct judging *h, struct shard_condition *g, const struct basis *then)
+static void evaluate_loss(struct judging *h, struct shard_condition *g, struct basis *then)
 {
 	bool writes = h->answers.writes != ANSWER_NO || h->elected_early;
 	bool leads = h->s->sem->has_leader, by_hand = h->accepted || h->unclean;
 	/* a new leader or an accept continues without the missing replicas */
 	bool forsakes = by_hand || (leads && writes && h->verdict.leader != h->before.leader);
+	uint32_t old = h->before.leader;
+	bool wrote_alone = twin_quorums_of(h->s, h->before.fallback)->ack_rule == ACK_LEADER && h->verdict.leader != old;
+	set outrun = h->outrun || (wrote_alone && !has(h->sc.live & ~h->sc.blank, old)) ? only(old) : 0;
+	duration unnoticed = wrote_alone && has(h->sc.live & ~sight_of(h)->reach, old) ? h->s->sem->detect : 0;
 
+	h->handed_over = g->caught_up & h->sc.present & ~h->before.old & (forsakes ? only(h->verdict.leader) : ~(set)0);
+	then[0].handed_over = h->handed_over;
+	if (g->uncommitted && h->answers.writes != ANSWER_NO && (h->verdict.leader != old || has(h->started, old)))
+		g->final = twin_worst_of(g->final, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
 	g->if_moved = g->final_if_moved;
 	if (h->restored) {
 		h->data = g->final;
@@ -1917,8 +1951,8 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, const st
 	}
 	struct remains step = remains_of(h, g);
 	if (forsakes)
-		step.forsaken = find_lost_members(h) | (h->outrun ? only(h->before.leader) : 0);
-	h->data = evaluate_all_data(h->s, g, then, step, by_hand || (leads && writes));
+		step.forsaken = find_lost_members(h) | outrun;
+	h->data = evaluate_all_data(h->s, g, then, step, unnoticed, by_hand || (leads && writes));
 }
 
 /*
@@ -1991,6 +2025,15 @@ static bool has_lost_quorum(const struct judging *h, const struct shard_conditio
 	       && twin_can_write(h->s, &r, &g->now.config, g->now.write_set) == ANSWER_NO;
 }
 
+/* Call it before `drained` is updated. */
+static void note_aborted_stops(const struct judging *h, struct shard_condition *g)
+{
+	g->aborted &= h->restored ? 0 : h->sc.drained;
+	for (uint32_t i = 0; i < h->s->n && !h->restored; i++)
+		if (has(h->sc.drained & ~g->drained, i) && is_frozen(h->s, &h->sc.from[i]))
+			g->aborted |= only(i);
+}
+
 static void store_results(struct judging *h, struct shard_condition *g)
 {
 	struct shard_condition then;
@@ -2027,7 +2070,12 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->outcome.rpo_if_moved = g->if_moved.rpo;
 	g->outcome.fallback = g->now.fallback;
 	g->outcome.status = (uint8_t)status_of(h, g, &settled);
-	g->rested = (g->drained | g->rested) & g->starting;
+	g->rested = ((g->drained & ~g->aborted) | g->rested) & g->starting;
+	note_aborted_stops(h, g);
+	if (h->answers.writes != ANSWER_NO || g->now.leader != h->found.leader || has(h->sc.live, g->now.leader))
+		g->caught_up = 0;
+	if (h->answers.writes != ANSWER_NO)
+		g->uncommitted = h->s->sem->reads_committed && h->s->sem->has_leader && h->answers.reads == ANSWER_STALE;
 	g->drained = h->sc.drained;
 	g->viewer = h->v.viewer;
 	/* if all members see the same, new ones are reached from the first one that has the data */
@@ -2089,20 +2137,15 @@ static void note_deposed(const struct judging *h, struct shard_condition *g)
 		g->deposed = (g->deposed | (only(h->before.leader) & h->sc.live)) & ~reached;
 }
 
-static void note_missed_handover(const struct shard_step_input *t, struct shard_condition *g)
+/* A leader that is drained sends its last writes to the copies that it reaches. */
+static void note_handover(const struct shard_facts *s, struct shard_condition *g, const struct scene *sc)
 {
-	const struct shard_facts *s = t->s;
-	domain_id leader = s->places[g->now.leader];
-	bool drained = s->sem->has_leader && is_down(s->m, t->w->marks, leader, DRAINED)
-	               && !is_down(s->m, t->w->marks, leader, KILLED);
+	uint32_t leader = g->now.leader;
+	set current = (g->now.write_set | g->now.followers) & members_with(&g->now.config, IS_COPY);
 
-	if (drained && has(g->drained, g->now.leader))
-		return;
-	g->missed = 0;
-	for (uint32_t i = 0; i < s->n && drained; i++)
-		if (is_down(s->m, t->w->marks, s->places[i], KILLED) || has(g->felled, i)
-		    || !can_reach_each_other(s->m, t->w, leader, s->places[i]))
-			g->missed |= only(i) & g->now.followers;
+	if (s->sem->has_leader && !s->sem->handover_loses && !g->nrivals && has(g->running & sc->drained, leader))
+		g->caught_up |= current & g->running & sc->present & sc->from[leader].reach & ~only(leader);
+	g->caught_up &= ~g->empty;
 }
 
 void shard_step(const struct shard_step_input *t, struct shard_condition *g)
@@ -2113,8 +2156,7 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	struct basis then[TWIN_MAX_REPLICAS + 1];
 
 	h.found = g->now;
-	note_missed_handover(t, g);
-	h.missed = g->missed;
+	note_handover(s, g, &h.sc);
 	h.started = ~g->running | t->restarted;
 	wipe_followers(t, g, &h.sc);
 	unpaused = h.sc;

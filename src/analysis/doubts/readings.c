@@ -299,7 +299,8 @@ bool step_takes_doubted(const struct state *before, const struct step *step, con
 	if (d->spare)
 		return count_taken_pods(before, step, d) > d->spare;
 	ARRAY_EACH(a, step->actions, step->nactions)
-		if (takes_down(a) && has_doubted_machine(before, a->place, d))
+		if (d->verbs ? d->verbs >> a->verb & 1
+		             : takes_down(a) && has_doubted_machine(before, a->place, d))
 			return true;
 	return false;
 }

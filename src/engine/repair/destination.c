@@ -111,6 +111,11 @@ static bool can_meet(const struct repair_work *w, domain_id d, uint32_t i)
 
 static bool meets_spread(const struct repair_work *w, domain_id d)
 {
+	const uint8_t apart = w->m->services[w->service].repair.apart;
+	const domain_id around = apart ? domain_at_level(w->m, d, apart) : NO_DOMAIN;
+
+	if (around != NO_DOMAIN && members_in(w, around))
+		return false;
 	for (uint32_t i = 0; i < w->most.len; i++)
 		if (!can_meet(w, d, i))
 			return false;
@@ -304,7 +309,7 @@ enum repair_wait find_repair_destination(struct repair_work *w, double size, dom
 {
 	const struct service *sv = &w->m->services[w->service];
 	bool partitioned = w->s->segments.n > 1;
-	struct way c = {size, sv->repair.must_spread, partitioned};
+	struct way c = {size, sv->repair.must_spread || sv->repair.apart, partitioned};
 
 	for (uint32_t i = 0; c.must_spread && i < sv->nspread; i++)
 		c.differ |= sv->spread[i].level == LEVEL_SHARED;

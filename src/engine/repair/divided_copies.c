@@ -71,6 +71,18 @@ static double set_weights(struct division *x)
 	return sum;
 }
 
+bool copies_fit_limits(const struct model *m, const struct copies *copies,
+                       const domain_id *machines, uint32_t n)
+{
+	CLEANUP(free_pointer) double *weight = xcalloc(n + 1ul, sizeof(*weight));
+	CLEANUP(free_pointer) double *parts = xcalloc(n + 1ul, sizeof(*parts));
+	CLEANUP(free_pointer) double *in_domain = xcalloc(m->ndomains, sizeof(*in_domain));
+	struct division x = {m, copies, machines, n, NULL, weight, in_domain, true};
+
+	set_weights(&x);
+	return offer(&x, INFINITY, parts) >= copies->all - COPIES_ROUNDED;
+}
+
 double divide_copies(const struct model *m, const struct copies *copies, const domain_id *machines,
                      uint32_t n, const double *most, double *ret)
 {

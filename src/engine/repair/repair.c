@@ -220,6 +220,24 @@ static void wait_for_room(struct repair_work *w, size_t first, double bytes)
 	}
 }
 
+/* Returns whether the machines that are up can hold all copies as far apart as the system insists. */
+static bool can_keep_apart(const struct repair_work *w, const member_list *members)
+{
+	const struct service *sv = &w->m->services[w->service];
+	struct copies copies = sv->sem.copies;
+	domain_id up[MAX_REPLICAS];
+	uint32_t n = 0;
+
+	VEC_EACH(m, members)
+		if (is_up(w->s, m->place))
+			up[n++] = m->place;
+	if (sv->repair.must_spread && sv->nspread && !copies_fit_limits(w->m, &copies, up, n))
+		return false;
+	copies.limits[0] = (struct copy_limit){sv->repair.apart, 1};
+	copies.nlimits = 1;
+	return !sv->repair.apart || copies_fit_limits(w->m, &copies, up, n);
+}
+
 /*
  * With fewer copies than machines, the other machines get the copies of those that the system gives
  * up. Takes these from the list, as long as enough are left. Returns whether there were any.
@@ -232,6 +250,7 @@ static bool give_up_members(struct repair_work *w, uint32_t shard, member_list *
 	                             *left_parts = xcalloc(members->len + 1, sizeof(*parts));
 	CLEANUP(vec_release) member_list left = {0};
 	size_t all = members->len, up = 0, first = w->is->replicas.len;
+	const bool stay_apart = can_keep_apart(w, members);
 
 	divide_copies(w->m, copies, shard_places(w->m, shard), (uint32_t)all, NULL, parts);
 	for (size_t i = 0; i < all; i++)
@@ -245,6 +264,8 @@ static bool give_up_members(struct repair_work *w, uint32_t shard, member_list *
 			wait = why_waits(w, m.place, &awaited);
 			if (!wait && up < copies->all)
 				wait = WAITS_MACHINES;
+			if (!wait && !stay_apart)
+				wait = WAITS_SPREAD;
 			vec_push(&w->is->replicas, (struct lost_replica){
 				shard, i, wait, m.place, NO_DOMAIN, awaited, floor(parts[i] * size)});
 			if (!wait)

@@ -80,6 +80,9 @@ static inline bool is_up(const struct state *s, domain_id d)
 #define COPIES_ROUNDED 1e-6 /* fewer than these are rounding errors */
 double divide_copies(const struct model *m, const struct copies *copies, const domain_id *machines,
                      uint32_t n, const double *most, double *ret);
+/* Returns whether the limits for domains leave room for all copies on these machines. */
+bool copies_fit_limits(const struct model *m, const struct copies *copies,
+                       const domain_id *machines, uint32_t n);
 
 /* ---- repair.c ---- */
 

@@ -91,6 +91,10 @@ int promote_standbys(const struct vote_scope *scope, const struct criteria *crit
 	if (k->sem->failover != FAILOVER_AUTO || is_frozen(k, criteria->limits))
 		return 0;
 	promotion_begin(ret_candidates, k, members, criteria->faults);
+	/* those that were away come last, and with `restart: all`, they wait for the voters */
+	while (k->sem->restart == RESTART_ALL && ret_candidates->nstandbys &&
+	       !(members[ret_candidates->standby[ret_candidates->nstandbys - 1]] & MEMBER_ASYNC))
+		ret_candidates->nstandbys--;
 	int taken = promote_fewest(scope, criteria, members, ret_candidates, 1);
 	return taken < 0 ? 0 : taken;
 }

@@ -308,11 +308,12 @@ static inline bool waits_for_new_leader(const struct shard_class *k, const uint8
 {
 	return k->sem->has_leader && k->sem->failover == FAILOVER_OPERATOR && !is_live(faults, leader);
 }
-/* Returns whether a dependency prevents changes of the leader. Has no effect without a leader. */
+/* Returns whether a dependency prevents changes of the leader, or with FROZEN_MEMBERS of any. */
 static inline bool is_frozen(const struct shard_class *k, uint8_t limits)
 {
-	return (limits & LIMIT_FROZEN) && k->sem->has_leader &&
-	       k->sem->coordinator != COORDINATOR_MEMBERS;
+	return (limits & LIMIT_FROZEN) &&
+	       (k->sem->frozen == FROZEN_MEMBERS ||
+	        (k->sem->has_leader && k->sem->coordinator != COORDINATOR_MEMBERS));
 }
 /* Returns whether a replica that comes back waits for a dependency. */
 static inline bool prevents_start(const struct semantics *sem, uint8_t limits)

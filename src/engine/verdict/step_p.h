@@ -25,11 +25,17 @@ struct config {
 	/* order in which the sides of a split brain chose their leaders; 0 for the oldest */
 	uint8_t election_order;
 	bool fallback;          /* in fallback mode */
-	bool wrote;             /* it accepted writes; only set with dynamic membership */
+	bool wrote;             /* it accepted writes; only set if remembers_writes() */
 	/* with `wrote` in a partition, the replica whose view was used; otherwise NO_VIEWPOINT */
 	uint16_t viewpoint;
 	const uint8_t *members; /* [n] */
 };
+
+/* Returns whether the next step depends on `wrote`. Others don't set it, to have fewer states. */
+static inline bool remembers_writes(const struct semantics *sem)
+{
+	return counts_current_members(sem) || sem->resume;
+}
 
 /* Whether two parts of a partition reach each other, or at least a third place that both reach. */
 enum separation { CONNECTED, MEET_ELSEWHERE, SEPARATED };
@@ -76,11 +82,13 @@ static inline bool partition_connects(const struct partition *p, uint16_t i, uin
 #define NOTE_LEFT 8u
 /* with `restart: clean`: stopped in order, and can't start because a dependency is missing */
 #define NOTE_CLEAN 16u
-#define NOTE_MISSED 32u /* was down or unreachable when the leader was drained */
+/* with `restart: clean`, the bit of NOTE_LEFT: was drained while its coordinator was missing */
+#define NOTE_ABORTED NOTE_LEFT
+#define NOTE_CAUGHT_UP 32u /* got the last writes of a drained leader, which nobody has replaced */
 #define NOTE_UNSYNCED 64u /* with `stale: synced`: has had no leader since it started */
 #define NOTE_DEPOSED 128u /* led until a partition cut it off, and the others replaced it */
 /* Notes that don't keep a replica from starting, so that an operator doesn't clear them. */
-#define LASTING_NOTES (NOTE_UNSYNCED | NOTE_DEPOSED)
+#define LASTING_NOTES (NOTE_CAUGHT_UP | NOTE_UNSYNCED | NOTE_DEPOSED)
 
 /* The outcome in the healthy state, which the status is compared with. */
 struct baseline {
@@ -107,6 +115,7 @@ struct shard_state {
 	uint8_t final_data, final_data_if_moved;
 	/* frozen, and lost a leader since: accepts no writes until the dependency is back */
 	bool blocked_by_freeze;
+	bool uncommitted;                  /* with `stale: committed`: its last writes were hidden */
 	uint8_t election;                  /* enum election: what the next leader waits for */
 	duration final_rpo, final_rpo_if_moved;
 	const uint8_t *faults;             /* [n] because of marks and dependencies */
@@ -226,6 +235,7 @@ struct eval {
 	/* a voter had to be noticed as down, or as too slow, before a standby replaced it */
 	bool must_detect_loss, must_detect_slow;
 	bool leader_outrun; /* it failed and is back, but one that stayed up leads */
+	bool handed_over;   /* a member that counts has the last writes of the old leader */
 	bool leader_lagged;                     /* the new leader was stale */
 	/* members whose writes are discarded; they count as killed */
 	bool writes_discarded[MAX_REPLICAS];
@@ -320,6 +330,7 @@ bool killed_in_step(const struct eval *ev, uint16_t i); /* present before, but n
 bool started_in_step(const struct eval *ev, uint16_t i);
 /* Returns whether it stopped in this step because a dependency in its domain failed. */
 bool stopped_in_step(const struct eval *ev, uint16_t i);
+bool drained_in_step(const struct eval *ev, uint16_t i); /* it served before the step */
 /* Returns whether it failed while it was running, also if it is back already. */
 bool lost_memory(const struct eval *ev, uint16_t i);
 /*

@@ -173,12 +173,15 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	use_mistyped_system(l, draft);
 	const char *name = draft->system.text ? draft->system.text : "raft";
 	struct src_pos pos = draft->system.text ? draft->system.pos : draft->entry.pos;
-	struct system *written = find_system(l, name, pos);
+	struct system *named = find_system(l, name, pos);
 
 	s->quorum_pos = draft->entry.pos;
-	written = written ? choose_system(l, draft, written) : NULL;
-	if (!written)
+	if (!named)
 		return;
+	struct system *written = choose_system(l, draft, named);
+	const bool adds_volume = lacks_volume(l, draft, named, written);
+	if (adds_volume)
+		draft->layer.fields[SYSTEM_DATA_IN] = (struct scalar){.text = "needs"};
 	s->without_system = !draft->system.text;
 	for (int i = 0; i < NSYSTEM_FIELDS; i++)
 		s->without_system &= !draft->layer.fields[i].text;
@@ -195,6 +198,8 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	check_counted_levels(l, &u.params, s);
 	find_quorum_settings(&u, draft->system.text);
 	add_replica_system_need(&u);
+	if (adds_volume)
+		add_volume_need(&u);
 	add_value_doubts(&u, draft, written);
 	find_answered(&u);
 	written->used = u.system->used = true;

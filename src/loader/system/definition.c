@@ -5,6 +5,7 @@
 #include "loader/schema_keys.h"
 #include "loader/settings.h"
 #include "loader/system/system_p.h"
+#include "model/actions.h"
 
 static const char no_fallback[] = "none";
 
@@ -48,6 +49,7 @@ RECORD(repair,
 	{"least", read_setting, REPAIR_LEAST * sizeof(struct scalar)},
 	{"needs", read_setting, REPAIR_NEEDS * sizeof(struct scalar)},
 	{"spread", read_setting, REPAIR_SPREAD * sizeof(struct scalar)},
+	{"apart", read_word_list, REPAIR_APART * sizeof(struct scalar)},
 	{"choose", read_setting, REPAIR_CHOOSE * sizeof(struct scalar)},
 	{"fill", read_setting, REPAIR_FILL * sizeof(struct scalar)},
 	{"full", read_setting, REPAIR_FULL * sizeof(struct scalar)},
@@ -302,6 +304,30 @@ static void read_runs_in(struct loader *l, void *target, const struct field *fie
 	p->runs_in = word < 0 ? RUNS_ELSEWHERE : (enum runs_in)(RUNS_IN_NODES + word);
 }
 
+static void read_during(struct loader *l, void *target, const struct field *field)
+{
+	CLEANUP(vec_release) setting_list texts = {0};
+	const char *words[VERBS + 1] = {NULL};
+	struct system_premise *p = target;
+
+	(void)field;
+	memcpy(words, verb_names, sizeof(verb_names));
+	take_texts(l, &texts, "an action");
+	VEC_EACH(text, &texts) {
+		int verb = parse_word(l, UNKNOWN_WORD, "action", *text, words);
+
+		p->verbs |= verb < 0 ? 0 : 1u << verb;
+	}
+}
+
+static void read_conditions(struct loader *l, void *target, const struct field *field)
+{
+	struct system_premise *p = target;
+
+	(void)field;
+	p->conditions = take_choices(l, "a mapping of parameters", &p->nconditions);
+}
+
 enum need_mode premise_mode(const struct system_premise *p)
 {
 	for (enum need_mode mode = 0; mode < NEED_MODES; mode++)
@@ -326,6 +352,9 @@ RECORD(premise, "a text, or a mapping of text, service, system, mode and copies"
 	{"other", read_text_array, offsetof(struct system_premise, other)},
 	{"unit", read_text, offsetof(struct system_premise, unit)},
 	{"else", read_otherwise, 0},
+	{"gap", read_setting, offsetof(struct system_premise, gap)},
+	{"during", read_during, 0},
+	{"with", read_conditions, 0},
 	{"effect", read_setting, offsetof(struct system_premise, effect)},
 	{"source", read_ignored_text, 0});
 
@@ -345,6 +374,8 @@ static void check_premise(struct loader *l, struct system_premise *p)
 		p->service.text = NULL;
 	if (!p->service.text)
 		p->runs_in = RUNS_ELSEWHERE;
+	if (p->gap.text && (!p->verbs || !p->effect.text))
+		error_at(l, MISSING_KEY, p->gap.pos, "'gap' also needs 'during' and 'effect'");
 	uint32_t members;
 	if (p->members.text && !parse_number(l, p->members, 1, MAX_COPIES, &members))
 		p->members.text = NULL;

@@ -17,10 +17,11 @@ const char *const returns_without_words[] = {"nothing", "writes", "vote", NULL};
 const char *const shard_outage_words[] = {"alone", "all", "pools", NULL};
 const char *const restart_words[] = {"quorum", "all", "last", "clean", "manual",
                                      "component", "any", NULL};
-const char *const frozen_words[] = {"serves", "leader", "stops", NULL};
+const char *const frozen_words[] = {"serves", "leader", "stops", "members", NULL};
 const char *const empty_words[] = {"waits", "votes", "follows", "quorum", "leads",
                                   "wipes", NULL};
-const char *const handover_words[] = {"before", "announced", "none", NULL};
+const char *const rejoin_words[] = {"ready", "late", "late-vote", NULL};
+const char *const handover_words[] = {"before", "announced", "none", "lossy", NULL};
 const char *const confirm_words[] = {"any", "chosen", "each-other", NULL};
 const char *const disk_words[] = {"leader", "quorum", "own", NULL};
 const char *const coordinator_words[] = {"leaders", "members", "both", "decides", NULL};

@@ -10,6 +10,7 @@
 #include "model/level_names.h"
 
 #define COPIES_IN_REGION 6u /* of a volume */
+#define ZONES_OF_VOLUME 3u
 
 struct replica_list { const domain_id *at; size_t n; };
 
@@ -93,6 +94,31 @@ struct system *choose_system(struct loader *l, const struct service_draft *draft
 	if (replicas.n >= COPIES_IN_REGION || !are_machines_of_one_region(l->builder.model, replicas))
 		return system;
 	return !system->pos.line && names_system(l->source->text, instances->name) ? system : instances;
+}
+
+/* Returns whether the replicas are in one region, and in too few of its zones to be a volume. */
+static bool are_few_zones_of_one_region(const struct model *m, struct replica_list replicas)
+{
+	const unsigned region = level_of_system(m, "region");
+
+	ARRAY_EACH(d, replicas.at, replicas.n)
+		if (m->domains[*d].level != region + 1 ||
+		    m->domains[*d].parent != m->domains[replicas.at[0]].parent)
+			return false;
+	return replicas.n < ZONES_OF_VOLUME;
+}
+
+bool lacks_volume(struct loader *l, const struct service_draft *draft, const struct system *named,
+                  const struct system *chosen)
+{
+	const struct model *m = l->builder.model;
+	const struct system *instances = find_instances_system(l, draft, named);
+
+	if (!instances || !level_of_system(m, "region") || draft->layer.fields[SYSTEM_DATA_IN].text)
+		return false;
+	return chosen == instances ||
+	       (!names_system(l->source->text, instances->name) &&
+	        are_few_zones_of_one_region(m, replicas_of(&l->builder, &draft->service)));
 }
 
 bool may_be_instances(struct loader *l, const struct service_draft *draft,

@@ -36,6 +36,7 @@ static const struct { const char *system, *name; } late_parameters[] = {
 	{"redis-cluster", "snapshots"},
 	{"redis-sentinel", "appendonly"}, {"redis-sentinel", "min-replicas-to-write"},
 	{"redis-sentinel", "snapshots"}, {"scylladb", "version"}, {"tikv", "max_store_down_time"},
+	{"tikv", "isolation_level"}, {"tikv", "version"}, {"redpanda", "partition_autobalancing_mode"},
 	{"seaweedfs", "placement"}, {"vault", "seal"}, {"zookeeper", "autocreate"},
 };
 

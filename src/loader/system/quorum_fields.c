@@ -20,7 +20,7 @@ static struct scalar expand_field(const struct system_use *u, struct scalar s)
 
 /* ---- fields that can depend on the replicas of a shard, like quorums ---- */
 
-static const enum system_field fields_by_roles[] = {SYSTEM_FENCING, SYSTEM_FLUSH};
+static const enum system_field fields_by_roles[] = {SYSTEM_FENCING, SYSTEM_FLUSH, SYSTEM_SWITCHOVER};
 
 /* Returns the text of a field with parameters replaced if it depends on the replicas, or NULL. */
 static const char *text_by_roles(const struct system_use *u, struct scalar s)
@@ -214,6 +214,7 @@ static void resolve_by_roles(const struct system_use *u, const struct quorum_sou
 		kept->of[i] = q->texts.of[i] ? arena_strdup(arena, q->texts.of[i]) : NULL;
 	kept->fencing = q->texts.fencing ? arena_strdup(arena, q->texts.fencing) : NULL;
 	kept->flush = q->texts.flush ? arena_strdup(arena, q->texts.flush) : NULL;
+	kept->switchover = q->texts.switchover ? arena_strdup(arena, q->texts.switchover) : NULL;
 	s->formulas = kept;
 	s->sem = *semantics_of_roles(s, b->shards.at[s->first_shard].roles);
 }
@@ -234,7 +235,8 @@ void resolve_quorum_fields(const struct system_use *u, struct service *s)
 		read_fallback_fields(u, &q);
 	q.texts.fencing = text_by_roles(u, fields[SYSTEM_FENCING]);
 	q.texts.flush = text_by_roles(u, fields[SYSTEM_FLUSH]);
-	q.formulas |= q.texts.fencing || q.texts.flush;
+	q.texts.switchover = text_by_roles(u, fields[SYSTEM_SWITCHOVER]);
+	q.formulas |= q.texts.fencing || q.texts.flush || q.texts.switchover;
 	memcpy(s->set_by, q.set_by, sizeof s->set_by);
 	if (!q.texts.of[QUORUM_ACK])
 		s->set_by[QUORUM_ACK] = s->set_by[QUORUM_WRITE];

@@ -61,6 +61,22 @@ void add_replica_system_need(const struct system_use *u)
 	                                      .name = {r.name, s->pos}});
 }
 
+void add_volume_need(const struct system_use *u)
+{
+	struct loader *l = u->l;
+	const struct model *m = l->builder.model;
+	struct replica_service r = {
+		.service = (uint32_t)l->services.len,
+		.name = arena_printf(&l->arena, "%s (volume)", str_text(m->strings, u->s->name)),
+		.system = "regional-service",
+		.volume_level = (uint8_t)level_of_system(m, "region"),
+	};
+
+	vec_push(&l->replica_services, r);
+	vec_push(&l->needs, (struct raw_need){.service = r.service, .mode = NEED_DOWN,
+	                                      .name = {r.name, u->s->pos}});
+}
+
 static void add_shard_of(struct builder *b, domain_id d, struct src_pos pos)
 {
 	const struct domain *domains = b->model->domains;
@@ -87,7 +103,8 @@ struct service begin_implied_service(struct loader *l, const char *name, struct 
 	};
 }
 
-void end_implied_service(struct loader *l, struct service *s, const char *system_name)
+static void end_service(struct loader *l, struct service *s, const char *system_name,
+                        const char *data_in)
 {
 	struct system *system = find_system(l, system_name, s->pos);
 	const char *name = str_text(l->builder.model->strings, s->name);
@@ -98,12 +115,17 @@ void end_implied_service(struct loader *l, struct service *s, const char *system
 		struct system_use u = {.l = l, .s = s, .pos = s->pos, .layer = system->layer,
 		                       .params = system->params};
 
-		/* the user's service has replicas in the same domains, and reports the losses of data */
-		u.layer.fields[SYSTEM_DATA_IN].text = "none";
+		u.layer.fields[SYSTEM_DATA_IN].text = data_in;
 		resolve_semantics(&u);
 	}
 	table_add(&l->service_index, hash_bytes(name, strlen(name)), (uint32_t)l->services.len);
 	vec_push(&l->services, *s);
+}
+
+void end_implied_service(struct loader *l, struct service *s, const char *system_name)
+{
+	/* the user's service has replicas in the same domains, and reports the losses of data */
+	end_service(l, s, system_name, "none");
 }
 
 static void add_service(struct loader *l, const struct replica_service *r)
@@ -116,11 +138,14 @@ static void add_service(struct loader *l, const struct replica_service *r)
 
 	for (size_t i = b->first_replica.at[of.first_shard]; i < end; i++) {
 		domain_id d = b->replicas.at[i];
+
+		if (r->volume_level)
+			d = domain_at_level(b->model, d, r->volume_level);
 		if (table_first(&seen, d) == TABLE_END)
 			add_shard_of(b, d, of.pos);
 		table_add(&seen, d, 0);
 	}
-	end_implied_service(l, &s, r->system);
+	end_service(l, &s, r->system, r->volume_level ? "members" : "none");
 }
 
 void add_replica_services(struct loader *l)

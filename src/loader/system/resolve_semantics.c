@@ -25,6 +25,10 @@ static const struct duration_field {
 	{SYSTEM_FLUSH, 0, offsetof(struct semantics, flush)},
 	{SYSTEM_ELECT_AFTER_CUT, DURATION_NONE, offsetof(struct semantics, elect_after_cut)},
 	{SYSTEM_DETECT_SLOW, DURATION_NONE, offsetof(struct semantics, detect_slow)},
+	{SYSTEM_DETECT_MEMBER, DURATION_NONE, offsetof(struct semantics, detect_member)},
+	{SYSTEM_SWITCHOVER, 0, offsetof(struct semantics, switchover)},
+	{SYSTEM_RESUME, 0, offsetof(struct semantics, resume)},
+	{SYSTEM_RECREATE, DURATION_NONE, offsetof(struct semantics, recreate)},
 };
 
 static void read_number(const struct system_use *u, enum system_field field, uint32_t minimum,
@@ -49,16 +53,29 @@ static int read_word(const struct system_use *u, enum system_field field, const 
 
 #define WORDS(...) (const char *const[]){__VA_ARGS__, NULL}
 
+/* `lossy` comes after the words of enum handover. */
+static void read_handover(const struct system_use *u)
+{
+	struct semantics *sem = &u->s->sem;
+
+	if (!u->layer.fields[SYSTEM_HANDOVER].text)
+		return;
+	int word = HANDOVER_BEFORE + read_word(u, SYSTEM_HANDOVER, handover_words);
+	sem->handover_loses = word > HANDOVER_NONE;
+	sem->handover = sem->handover_loses ? HANDOVER_BEFORE : (enum handover)word;
+}
+
 static void read_words(const struct system_use *u)
 {
 	const struct scalar *fields = u->layer.fields;
 	struct semantics *sem = &u->s->sem;
 	int unclean = read_word(u, SYSTEM_UNCLEAN, WORDS("manual", "auto", "failure"));
-	int stale = read_word(u, SYSTEM_STALE, WORDS("none", "serve", "synced"));
+	int stale = read_word(u, SYSTEM_STALE, WORDS("none", "serve", "synced", "committed"));
 
 	sem->has_leader = read_word(u, SYSTEM_LEADER, WORDS("one", "none")) == 0;
-	sem->serves_stale = stale > 0;
+	sem->serves_stale = stale == 1 || stale == 2;
 	sem->stale_needs_leader = stale == 2;
+	sem->reads_committed = stale == 3;
 	sem->failover = (enum failover)read_word(u, SYSTEM_FAILOVER, failover_words);
 	sem->fencing = (enum fencing)read_word(u, SYSTEM_FENCING, fencing_words);
 	sem->unclean = unclean > 0;
@@ -67,9 +84,7 @@ static void read_words(const struct system_use *u)
 	sem->electorate = (enum electorate)read_word(u, SYSTEM_ELECTORATE, electorate_words);
 	sem->empty = (enum empty)read_word(u, SYSTEM_EMPTY, empty_words);
 	sem->restart = (enum restart)read_word(u, SYSTEM_RESTART, restart_words);
-	if (fields[SYSTEM_HANDOVER].text)
-		sem->handover =
-			(enum handover)(HANDOVER_BEFORE + read_word(u, SYSTEM_HANDOVER, handover_words));
+	read_handover(u);
 	sem->unflushed = (enum unflushed)read_word(u, SYSTEM_UNFLUSHED, WORDS("members", "leader"));
 	sem->frozen = (enum frozen)read_word(u, SYSTEM_FROZEN, frozen_words);
 	sem->confirm = (enum confirm)read_word(u, SYSTEM_CONFIRM, confirm_words);
@@ -85,7 +100,7 @@ static void read_words(const struct system_use *u)
 	sem->member_changes =
 		(enum member_changes)read_word(u, SYSTEM_MEMBER_CHANGES, member_changes_words);
 	sem->blames = read_word(u, SYSTEM_BLAME, WORDS("none", "stale")) == 1;
-	sem->rejoins_late = read_word(u, SYSTEM_REJOIN, WORDS("ready", "late")) == 1;
+	sem->rejoin = (enum rejoin)read_word(u, SYSTEM_REJOIN, rejoin_words);
 	sem->crashes_count = read_word(u, SYSTEM_AFTER_CRASH, WORDS("resumes", "rejoins")) == 1;
 	sem->leads_in_order =
 		read_word(u, SYSTEM_NEXT_LEADER, WORDS("any", "first")) == 1 && sem->has_leader;
@@ -110,6 +125,11 @@ static void read_returns_without(const struct system_use *u)
 		return;
 	sem->returns_without = WITHOUT_NOTHING;
 	sem->keeps_gaps = true;
+}
+
+static bool is_never(struct scalar s)
+{
+	return s.text && !strcmp(s.text, "never");
 }
 
 static const char *read_command(const struct system_use *u, enum system_field field)
@@ -169,10 +189,11 @@ static bool is_second_word(const struct system_use *u, enum repair_field field, 
 }
 
 /* Returns the first of these levels that the topology has, or 0. */
-static uint8_t first_level(const struct system_use *u, struct scalar s)
+static uint8_t first_level(const struct system_use *u, enum repair_field field)
 {
 	const struct model *model = u->l->builder.model;
-	bool own = u->layer.repair[REPAIR_EXCEPT].pos.line;
+	struct scalar s = evaluate_setting(u, u->layer.repair[field]);
+	bool own = u->layer.repair[field].pos.line;
 
 	for (const char *word = s.text ? s.text : ""; *word; word += strspn(word, " ")) {
 		size_t len = strcspn(word, " ");
@@ -199,17 +220,19 @@ static bool is_mapping_set(const struct system_use *u, enum system_field field)
 static void resolve_repair(const struct system_use *u, struct repair *ret)
 {
 	const struct scalar *fields = u->layer.repair;
+	struct scalar after = evaluate_setting(u, fields[REPAIR_AFTER]);
 	struct scalar speed = evaluate_setting(u, fields[REPAIR_SPEED]);
 	struct scalar full = evaluate_setting(u, fields[REPAIR_FULL]);
 	const char *why;
 
 	*ret = (struct repair){.after = 600 * (duration)1000000, .fill = 100, .speed = AMOUNT_NONE};
 	ret->is_described = u->layer.fields[SYSTEM_REPAIR].text != NULL;
-	if (!is_mapping_set(u, SYSTEM_REPAIR))
+	if (!is_mapping_set(u, SYSTEM_REPAIR) || is_never(after))
 		return;
 	ret->happens = true;
-	parse_duration(u->l, evaluate_setting(u, fields[REPAIR_AFTER]), &ret->after);
-	ret->except = first_level(u, evaluate_setting(u, fields[REPAIR_EXCEPT]));
+	parse_duration(u->l, after, &ret->after);
+	ret->except = first_level(u, REPAIR_EXCEPT);
+	ret->apart = first_level(u, REPAIR_APART);
 	read_percent(u, REPAIR_LEAST, 0, &ret->least);
 	read_percent(u, REPAIR_FILL, 1, &ret->fill);
 	ret->needs_data =
@@ -240,12 +263,17 @@ void resolve_semantics(const struct system_use *u)
 		duration *d = (duration *)(void *)((char *)&s->sem + f->offset);
 		struct scalar text = evaluate_setting(&same_for_all, same_for_all.layer.fields[f->field]);
 		*d = f->unset;
-		parse_duration(u->l, text, d);
+		if (f->field == SYSTEM_FLUSH && is_never(text))
+			*d = DURATION_NONE;
+		else
+			parse_duration(u->l, text, d);
 	}
 	if (s->sem.elect_after_cut == DURATION_NONE)
 		s->sem.elect_after_cut = s->sem.elect;
+	if (s->sem.detect_member == DURATION_NONE)
+		s->sem.detect_member = s->sem.detect;
 	if (s->sem.detect_slow == DURATION_NONE)
-		s->sem.detect_slow = s->sem.detect;
+		s->sem.detect_slow = s->sem.detect_member;
 	s->sem.handover_command = read_command(&same_for_all, SYSTEM_HANDOVER_COMMAND);
 	s->sem.start_command = read_command(&same_for_all, SYSTEM_START_COMMAND);
 	if (s->sem.returns_without != WITHOUT_NOTHING)

@@ -42,7 +42,9 @@
 	X(AFTER_SPLIT, "after_split", __VA_ARGS__) X(DATA_IN, "data_in", __VA_ARGS__) \
 	X(RETURNS_WITHOUT, "returns_without", __VA_ARGS__) \
 	X(RETURN_COMMAND, "return_command", __VA_ARGS__) \
-	X(SHARD_OUTAGE, "shard_outage", __VA_ARGS__) X(NEW_WRITES, "new_writes", __VA_ARGS__)
+	X(SHARD_OUTAGE, "shard_outage", __VA_ARGS__) X(NEW_WRITES, "new_writes", __VA_ARGS__) \
+	X(DETECT_MEMBER, "detect_member", __VA_ARGS__) X(SWITCHOVER, "switchover", __VA_ARGS__) \
+	X(RESUME, "resume", __VA_ARGS__) X(RECREATE, "recreate", __VA_ARGS__)
 
 enum system_field {
 #define X(id, ...) SYSTEM_##id,
@@ -59,7 +61,8 @@ enum fallback_field { FALLBACK_AFTER, FALLBACK_WRITE, FALLBACK_READ, FALLBACK_AC
                       FALLBACK_AFTER_RESTART, NFALLBACK_FIELDS };
 
 enum repair_field { REPAIR_AFTER, REPAIR_EXCEPT, REPAIR_LEAST, REPAIR_NEEDS, REPAIR_SPREAD,
-                    REPAIR_CHOOSE, REPAIR_FILL, REPAIR_FULL, REPAIR_SPEED, NREPAIR_FIELDS };
+                    REPAIR_CHOOSE, REPAIR_FILL, REPAIR_FULL, REPAIR_SPEED, REPAIR_APART,
+                    NREPAIR_FIELDS };
 extern const char mapping_is_set[];
 
 struct layer {
@@ -166,6 +169,11 @@ struct system_premise {
 	struct text_array unless;
 	struct choice *otherwise; /* fields and parameters, and their values if it isn't as assumed */
 	uint32_t notherwise;
+	/* for a known gap of the model: its name, the actions that it concerns, and settings it needs */
+	struct scalar gap;
+	uint32_t verbs;
+	struct choice *conditions;
+	uint32_t nconditions;
 	/* services that can be `service`, the best first, once missing_needs.c has searched */
 	uint32_t *candidates, ncandidates;
 	bool searched;
@@ -357,6 +365,12 @@ void apply_system(struct loader *l, struct service_draft *draft);
  */
 struct system *choose_system(struct loader *l, const struct service_draft *draft,
                              struct system *system);
+/*
+ * Returns whether the replicas only show where the instances are, so their volume has to be added.
+ * `chosen` is the result of choose_system() for the system that the service has `named`.
+ */
+bool lacks_volume(struct loader *l, const struct service_draft *draft, const struct system *named,
+                  const struct system *chosen);
 /* Returns whether replicas that count as copies of a volume can be meant as instances, too. */
 bool may_be_instances(struct loader *l, const struct service_draft *draft,
                       const struct system *system);
@@ -494,6 +508,8 @@ void add_value_doubts(const struct system_use *u, struct service_draft *draft,
  * If the system has a `replica_system`, adds a dependency on it. Call it after reading the shards.
  */
 void add_replica_system_need(const struct system_use *u);
+/* Adds a dependency on a volume in the zones of the region that has the replicas. */
+void add_volume_need(const struct system_use *u);
 /* Adds the implied services. Call it after all other services have been read. */
 void add_replica_services(struct loader *l);
 /* Adds a service that the file doesn't have. The caller adds its shards between the two calls. */

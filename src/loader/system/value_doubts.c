@@ -254,6 +254,33 @@ static void add_guesses(const struct system_use *u, const struct service_draft *
 		add_possible_instances(u, draft, written);
 }
 
+/* ---- known gaps of the model ---- */
+
+static bool meets_conditions(const struct system_use *u, const struct system_premise *premise)
+{
+	ARRAY_EACH(c, premise->conditions, premise->nconditions) {
+		const struct parameter *p = find_parameter(&u->params, c->name);
+
+		if (!p || !p->value.text || !setting_value_fits(c->text, p->value.text, p->unit))
+			return false;
+	}
+	return true;
+}
+
+static void add_gap(const struct system_use *u, const struct system_premise *p)
+{
+	struct arena *arena = &u->l->builder.model->arena;
+	struct doubt d = system_doubt(u->l, u->system, (uint32_t)u->l->services.len, p->gap.text);
+
+	d.reading = READING_MORE;
+	d.verbs = p->verbs;
+	d.is_plausible = true;
+	d.text = arena_strdup(arena, p->text.text);
+	d.worse = arena_strdup(arena, p->effect.text);
+	d.pos = u->s->pos;
+	vec_push(&u->l->doubts, d);
+}
+
 /* ---- services without a system ---- */
 
 static bool has_role(const struct builder *b, const struct service *s, enum role role)
@@ -322,6 +349,9 @@ void add_value_doubts(const struct system_use *u, struct service_draft *draft,
 	add_stated_values(l, draft, written);
 	add_misread_backup(l, draft);
 	add_guesses(u, draft, written);
+	ARRAY_EACH(p, u->system->assumes, u->system->nassumes)
+		if (p->gap.text && meets_conditions(u, p))
+			add_gap(u, p);
 	if (draft->service.without_system)
 		add_unset_system(l, draft, written);
 }

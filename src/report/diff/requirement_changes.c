@@ -338,6 +338,13 @@ static const char *fallback_words(struct diff *d, const struct semantics *s)
 	                    s->fallback_ends ? ", ends with a restart" : "");
 }
 
+static const char *stale_word(const struct semantics *s)
+{
+	if (s->reads_committed)
+		return "committed";
+	return s->stale_needs_leader ? "synced" : s->serves_stale ? "serve" : "none";
+}
+
 /* Lists the parameters with their names in the file, always in the same order. */
 static const struct named_value *list_values(struct diff *d, const struct semantics *s)
 {
@@ -354,7 +361,7 @@ static const struct named_value *list_values(struct diff *d, const struct semant
 		{"fallback", fallback_words(d, s)},
 		{"rebuild", arena_printf(&d->arena, "%u", (unsigned)s->min_fragments)},
 		{"leader", s->has_leader ? "one" : "none"},
-		{"stale", s->stale_needs_leader ? "synced" : s->serves_stale ? "serve" : "none"},
+		{"stale", stale_word(s)},
 		{"failover", failover_words[s->failover]},
 		{"fencing", fencing_words[s->fencing]},
 		{"unclean", s->unclean_after_failure ? "failure" : s->unclean ? "auto" : "manual"},
@@ -362,7 +369,7 @@ static const struct named_value *list_values(struct diff *d, const struct semant
 		{"floor", arena_printf(&d->arena, "%u", (unsigned)s->floor)},
 		{"empty", empty_words[s->empty]},
 		{"restart", restart_words[s->restart]},
-		{"handover", handover},
+		{"handover", s->handover_loses ? "lossy" : handover},
 		{"partial", s->pauses ? "pause" : "serve"},
 		{"min_standbys", arena_printf(&d->arena, "%u", (unsigned)s->min_standbys)},
 		{"confirm", confirm_words[s->confirm]},
@@ -379,22 +386,27 @@ static const struct named_value *list_values(struct diff *d, const struct semant
 		{"detector", s->coordinator_detects ? "coordinator" : "members"},
 		{"member_changes", member_changes_words[s->member_changes]},
 		{"blame", s->blames ? "stale" : "none"},
-		{"rejoin", s->rejoins_late ? "late" : "ready"},
+		{"rejoin", rejoin_words[s->rejoin]},
 		{"after_crash", s->crashes_count ? "rejoins" : "resumes"},
 		{"next_leader", s->leads_in_order ? "first" : "any"},
 		{"arbiter_votes", s->arbiters_break_ties ? "ties" : "always"},
 		{"start_empty", s->starts_empty ? "accept" : "never"},
 		{"catch_up", s->keeps_gaps ? "new" : "all"},
-		{"flush", time_words(d, s->flush)},
+		{"flush", s->flush == DURATION_NONE ? "never" : time_words(d, s->flush)},
 		{"unflushed", s->unflushed == UNFLUSHED_LEADER ? "leader" : "members"},
 		{"lag", time_words(d, s->lag)},
 		{"every", time_words(d, s->backup_interval)},
 		{"restore", time_words(d, s->restore)},
 		{"detect", time_words(d, s->detect)},
+		{"detect_member", s->detect_member == s->detect ? "not set"
+		                                                : time_words(d, s->detect_member)},
 		{"detect_slow", time_words(d, s->detect_slow)},
 		{"elect", time_words(d, s->elect)},
 		{"elect_after_cut", time_words(d, s->elect_after_cut)},
 		{"promote", time_words(d, s->promote)},
+		{"switchover", time_words(d, s->switchover)},
+		{"resume", time_words(d, s->resume)},
+		{"recreate", time_words(d, s->recreate)},
 		{"operator", time_words(d, s->operator)},
 		{"reroute", time_words(d, s->reroute)},
 		{NULL, NULL},

@@ -118,7 +118,7 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 	sb_addf(sb, "handover %d, unflushed %d, standbys %u, confirm %d, frozen %d, ", s->handover, s->unflushed,
 	        s->min_standbys, s->confirm, s->frozen);
 	sb_addf(sb, "coordinator %d, changes %d, blame %d, rejoin %d, crashes %d, fallback ends %d, disk %d, ", s->coordinator, s->member_changes,
-	        s->blames, s->rejoins_late, s->crashes_count, s->fallback_ends, s->disk);
+	        s->blames, s->rejoin, s->crashes_count, s->fallback_ends, s->disk);
 	if (s->coordinator_detects)
 		sb_add(sb, "detector coordinator, ");
 	if (s->syncs > 1)
@@ -127,10 +127,13 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 		sb_add(sb, "after_split discard, ");
 	if (s->returns_without)
 		sb_addf(sb, "returns_without %d, ", s->returns_without);
+	if (s->handover_loses || s->reads_committed)
+		sb_addf(sb, "lossy %d, committed %d, ", s->handover_loses, s->reads_committed);
 	if (s->reads_one)
 		sb_add(sb, "read_from one, ");
 	const duration times[] = { s->lag, s->backup_interval, s->restore, s->detect, s->elect, s->promote, s->operator,
-	                           s->reroute, s->elect_after_cut, s->detect_slow };
+	                           s->reroute, s->elect_after_cut, s->detect_slow, s->detect_member, s->switchover,
+	                           s->resume };
 	for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)
 		sb_addf(sb, "%lld ", (long long)times[i]);
 }
@@ -154,6 +157,7 @@ static bool semantics_with(const char *system, const char *parameter, const char
 	sb_clear(ret);
 	if (m) {
 		sb_add_semantics(ret, &m->services[0].sem);
+		sb_addf(ret, ", apart %u", m->services[0].repair.apart);
 		sb_addf(ret, ", repair after %lld, %u roles, remote outside %u", (long long)m->services[0].repair.after,
 		        m->services[0].default_roles.n, m->services[0].default_roles.outside);
 	}

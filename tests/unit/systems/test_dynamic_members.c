@@ -150,7 +150,7 @@ static const struct step_history stories[] = {
 	 .chapters = {{"kill a", "no no safe, 0, unbounded"}, {"heal", "yes yes safe, 0, 0"}, {"kill c", "yes yes safe, 0, 0"}}},
 	{.name = "postgres-sync: a replaced primary doesn't lead again without an operator", .yaml = THREE("postgres-sync"),
 	 .chapters = {{"kill a1", "no yes safe, 0, 31 min 10 s"}, {"replace a1", "no yes safe, 0, 31 min 10 s"},
-	              {"heal", "no yes safe, 0, 31 min 10 s"}, {"accept s", "yes yes safe, 0, 0"}}},
+	              {"heal", "no yes safe, 0, 31 min 10 s"}, {"accept s", "yes yes safe, 0, 5 s"}}},
 	{.name = "galera: replicas of a primary are members",
 	 .yaml = SERVICE("system: galera, replicas: [{at: a1, role: primary}, {at: b1, role: replica}, {at: c1, role: replica}]"),
 	 .chapters = {{"kill a1", "yes yes safe, 0, 5 s"}}},

@@ -62,11 +62,11 @@ static const struct step_history stories[] = {
 	{.name = "sqlserver-ag: a synchronized secondary takes over with everything" ALWAYS_ON, .yaml = AG(""),
 	 .chapters = {{"kill a1", "yes yes safe, 0, 25 s"}, {"heal", "yes yes safe, 0, 0"}}},
 	{.name = "sqlserver-ag: one that was given up does not, and loses what came later" ALWAYS_ON, .yaml = AG(""),
-	 .chapters = {{"kill b1", "yes yes safe, 0, 20 s"}, {"kill a1", "no no stale, 10 s, 30 min 20 s"},
+	 .chapters = {{"kill b1", "yes yes safe, 0, 10 s"}, {"kill a1", "no no stale, 10 s, 30 min 20 s"},
 	              {"heal b1", "no no stale, 10 s, 30 min 20 s"}, {"accept s", "yes yes stale, 10 s, 0"}}},
 	{.name = "sqlserver-ag: a required secondary stops the writes instead" ALWAYS_ON,
 	 .yaml = AG("required_synchronized_secondaries_to_commit: 1, "),
-	 .chapters = {{"kill b1", "no yes safe, 0, 30 min 20 s"}, {"heal", "yes yes safe, 0, 0"}}},
+	 .chapters = {{"kill b1", "no no safe, 0, 30 min 20 s"}, {"heal", "yes yes safe, 0, 0"}}},
 	{.name = "sqlserver-ag: without the cluster's quorum offline, every database in good health" ALWAYS_ON, .yaml = AG(""),
 	 .chapters = {{"kill a2 c2", "no no safe, 0, unbounded"}, {"heal c2", "yes yes safe, 0, 0"}}},
 

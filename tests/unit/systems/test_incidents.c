@@ -94,7 +94,7 @@ static const struct step_history stories[] = {
 	 .chapters = {{NULL, "no no safe, 0, unbounded"}, {NULL, "yes yes safe, 0, 0"}, {"", "yes yes safe, 0, 9 s", "events"}}},
 	{.name = "sqlserver-ag.yaml: a secondary that was given up is not made primary (Microsoft Learn, availability modes)",
 	 .file = "sqlserver-ag", .scenario = "secondary-then-primary", .service = "careful",
-	 .chapters = {{NULL, "no yes safe, 0, 30 min 20 s"}, {NULL, "no no stale, 10 s, unbounded"}, {NULL, "yes yes safe, 0, 0"}}},
+	 .chapters = {{NULL, "no no safe, 0, 30 min 20 s"}, {NULL, "no no stale, 10 s, unbounded"}, {NULL, "yes yes safe, 0, 0"}}},
 	{.name = "file-stores.yaml: a store goes on while a volume does (SeaweedFS wiki)",
 	 .file = "file-stores", .scenario = "two-servers", .service = "uploads",
 	 .chapters = {{NULL, "partial yes safe, 0, 0"}, {NULL, "no partial safe, 0, unbounded"}}},

@@ -62,10 +62,10 @@ static const struct step_history stories[] = {
 	 .chapters = {{"kill a1 then heal a1", "yes yes tail, 1 h, 0"}}},
 	{.name = "redis-cluster: an append-only file is synced every second (Redis persistence)",
 	 .yaml = SERVICE("system: redis-cluster, appendonly: yes, replicas: [a1]"),
-	 .chapters = {{"kill a1 then heal a1", "yes yes tail, 1 s, 0"}}},
+	 .chapters = {{"kill a1 then heal a1", "yes yes tail, 1 s, 5 s"}}},
 	{.name = "redis-cluster: appendfsync has no effect without an append-only file (redis.conf)",
 	 .yaml = SERVICE("system: redis-cluster, appendonly: no, appendfsync: always, replicas: [a1]"),
-	 .chapters = {{"kill a1 then heal a1", "yes yes tail, 1 h, 0"}}},
+	 .chapters = {{"kill a1 then heal a1", "yes yes tail, 1 h, 5 s"}}},
 	{.name = "redis-sentinel: a primary that restarts is a second old (Redis persistence, appendfsync everysec)",
 	 .yaml = THREE_AZS "services: {s: {system: redis-sentinel, appendfsync: everysec, needs: {sentinels: freeze}, replicas: [a1]}, "
 	         "sentinels: {system: redis-sentinels, replicas: [a2, b2, c2]}}\n",
@@ -84,7 +84,7 @@ static const struct step_history stories[] = {
 	{.name = "hdfs: hflush is in memory, hsync on the disks (Hadoop, Syncable)",
 	 .yaml = THREE_AZS "services: {s: {system: hdfs, replicas: [a1, b1, c1]}, "
 	         "t: {system: hdfs, flushed_by: hsync, replicas: [a1, b1, c1]}}\n",
-	 .chapters = {{POWER_CUT, "yes yes tail, 30 s, 0"}, {"", "yes yes safe, 0, 0", "t"}}},
+	 .chapters = {{POWER_CUT, "yes yes tail, 30 s, 60 s"}, {"", "yes yes safe, 0, 60 s", "t"}}},
 	{.name = "garage: nothing is synced unless data_fsync is set (Garage, configuration)",
 	 .yaml = THREE_AZS "services: {s: {system: garage, replicas: [a1, b1, c1]}, "
 	         "t: {system: garage, data_fsync: true, replicas: [a1, b1, c1]}}\n",

@@ -33,7 +33,8 @@
 #include "lib/randoms.h"
 
 /* natural.jsonl has the first answers to files as newcomers type them */
-static const char *const all_cases[] = {"tests/truth/cases.jsonl", "tests/truth/natural.jsonl"};
+static const char *const all_cases[] = {"tests/truth/cases.jsonl", "tests/truth/natural.jsonl",
+                                        "tests/truth/vendors.jsonl", "tests/truth/optimism.jsonl"};
 #define LINE_MAX_BYTES (1 << 16)
 
 static char directory[] = "/tmp/faultline-truth-XXXXXX";
