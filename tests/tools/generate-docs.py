@@ -288,7 +288,8 @@ def part_comparisons() -> Iterator[str]:
         total = [before + count for before, count in zip(total, counts)]
         rows.append("| %s | %s | %s |" % (code(system), product, " | ".join(map(str, counts))))
         for line in (known or "").splitlines():
-            differences.setdefault(line[6:], []).append(code(system))
+            if line[6:].startswith("Optimistic"):
+                differences.setdefault(line[6:].removeprefix("Optimistic: "), []).append(code(system))
     if not rows:
         yield "No system has been compared yet."
         return
@@ -297,8 +298,16 @@ def part_comparisons() -> Iterator[str]:
     yield from rows
     yield "| Total | | %d | %d | %d | %d |" % tuple(total)
     if differences:
-        yield from ["", "Known differences:", ""]
+        yield from ["", "Real clusters can do worse than forecast in these cases:", ""]
         yield from ("- %s: %s" % (", ".join(systems), text) for text, systems in differences.items())
+
+
+def part_systems() -> Iterator[str]:
+    yield "| System | Describes |"
+    yield "|---|---|"
+    for line in run("systems").splitlines():
+        name, about = line.split(maxsplit=1)
+        yield "| %s | %s |" % (code(name), about)
 
 
 def part_lab_total() -> Iterator[str]:
@@ -416,6 +425,7 @@ def part_limits() -> Iterator[str]:
 
 PARTS: Dict[str, Callable[..., Iterator[str]]] = {"synopsis": part_synopsis, "commands": part_commands, "tables": part_tables, "page": page,
          "comparisons": part_comparisons, "keys": part_keys, "limits": part_limits,
+         "systems": part_systems,
          "lab-total": part_lab_total, "json-commands": part_json_commands, "members": part_members, "takes": part_takes}
 
 
