@@ -7,8 +7,8 @@ about: |
 
   Only masters vote. Each zone has one, so if any zone fails, the other two masters elect a replacement. After a
   failover, two masters may be in one zone ('masters-after-a-failover': r1 leads instead of m1). If that zone fails, the
-  whole cluster stops, even with replicas elsewhere. Fail back to prevent this. With cluster-require-full-coverage ('of:
-  all'), one shard without a master stops all. An isolated master stops after 15 s and loses its recent writes.
+  whole cluster stops, even with replicas elsewhere. Fail back to prevent this. One shard without a master stops
+  a client that needs all keys ('of: all'). An isolated master stops after 15 s and loses its recent writes.
 
 levels: [region, zone, node]
 
@@ -31,6 +31,7 @@ services:
 
   cache:
     system: redis-cluster
+    cluster-require-full-coverage: "no"   # by default, one shard without a master stops all
     needs: {masters: down}
     spread: {zone: 1}
     survive: {writes: [zone], reads: [zone]}
@@ -47,7 +48,7 @@ services:
     survive: [zone]
     replicas: [app-a, app-b, app-c]
 
-  counters:                        # cluster-require-full-coverage no
+  counters:                        # works with the keys that are left
     system: load-balancer
     needs: [cache]
     survive: [zone, node]

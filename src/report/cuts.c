@@ -243,6 +243,13 @@ static const char *const already_broken_words[TARGETS] = {
 	"can't be written", "can't be read", "have data at risk",
 };
 
+/* Returns whether the leader has writes that only some of the other replicas have. */
+static bool leader_has_more(const struct semantics *sem)
+{
+	return semantics_elect_leader(sem) && sem->min_fragments == 1 &&
+	       sem->quorums.ack_rule == ACK_EXPR;
+}
+
 static void print_service_cuts(FILE *out, const struct cuts_report *r, uint32_t service,
                                struct merged *all)
 {
@@ -264,6 +271,8 @@ static void print_service_cuts(FILE *out, const struct cuts_report *r, uint32_t 
 			print_counts(out, all);
 		if (!r->count_only)
 			print_sets(out, all);
+		if (r->target == TARGET_DATA && leader_has_more(&all->m->services[service].sem))
+			fputs("  these sets put data at risk if one of their replicas is the leader\n", out);
 	}
 }
 

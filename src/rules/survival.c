@@ -251,6 +251,8 @@ static void describe_healthy(const struct check *c, uint32_t shard, struct findi
 		add_outage(c, ret, &why.outcome);
 		why.outcome.data = DATA_SAFE; /* leaves only the reason for the outage in the sentence */
 		why_sentence(&ret->detail, &why);
+	} else if (started && state_outcome(analysis_start(c->a), shard)->stopped_by_shard) {
+		add_text(ret, "it stops because another shard of the service is down");
 	} else if (started && why.outcome.data == DATA_SAFE) {
 		add_text(ret, "it becomes unavailable once the current failover completes");
 	} else if (started) {

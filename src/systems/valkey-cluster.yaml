@@ -23,14 +23,11 @@ assumes:
     else: {snapshots: never}
     effect: without snapshots and append-only file, a node loses its data whenever it stops
     source: "valkey-io/valkey src/server.c (3600 1 300 100 60 10000)"
-  - text: shards that continue without the others
-    instead: "with cluster-require-full-coverage yes, the default, all shards stop if one has no master"
-    unless: [cluster-require-full-coverage]
-  - text: one shard without a master doesn't stop the others
+  - text: one shard without a master stops all others
     run: valkey-cli -h HOST CONFIG GET cluster-require-full-coverage
     setting: cluster-require-full-coverage
-    expect: ["no"]
-    effect: with yes, the default, all shards stop if one has no master
+    expect: ["yes"]
+    effect: with no, only the keys of that shard are unavailable
     source: "valkey-io/valkey src/config.c (yes)"
   - text: a silent master is replaced after 15 s
     run: valkey-cli -h HOST CONFIG GET cluster-node-timeout

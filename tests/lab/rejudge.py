@@ -3,7 +3,10 @@
 
     rejudge.py PROGRAM [--save] [--table] [--optimistic] [--only PREFIX...]
 
-The program must agree with each step whose difference has no known reason. A program that always gives the same answer,
+The program must agree with each step whose difference has no known reason. If the cluster did worse
+than forecast, the answer must warn of that, or known.yaml must say why the difference remains.
+
+A program that always gives the same answer,
 or that needs one vote less, must differ in at least a quarter of the steps: otherwise, the lab wouldn't notice it. The
 program must also find all members, and the one that is down, in what the tools of the clusters printed.
 """
@@ -18,7 +21,7 @@ from typing import Any
 
 import connect
 import judge
-from placement import Placement, Story
+from placement import Placement, Story, ask
 from report import RECORDED, Report
 
 Verdict = dict[str, Any]
@@ -75,6 +78,19 @@ def judge_again(program: str, played: dict[str, Any]) -> None:
             result.update(forecast=verdict, differs=judge.differences(result, verdict), error='')
 
 
+def missing_warnings(program: str, played: dict[str, Any], report: Report) -> list[str]:
+    """The warnings that known.yaml promises, but `whatif` doesn't print. Needs 'judge_again'."""
+    promised = {(result['actions'], known.warns)
+                for step in played['steps'] for result in step for kind in result['differs']
+                for known in report.known if known.warns and known.explains(result, kind)}
+    with tempfile.NamedTemporaryFile('w', suffix='.yaml') as file:
+        json.dump(played['placement'], file)
+        file.flush()
+        return [f'optimistic, and "{text}" is not in the answer for {actions}'
+                for actions, text in sorted(promised)
+                if text not in ask(program, 'whatif', file.name, *actions.split())]
+
+
 def judge_wrong_programs(program: str, played: dict[str, Any], wrong: dict[str, Judged]) -> None:
     """Counts the steps of a scenario in which each wrong program differs. Needs 'judge_again'."""
     steps = played['steps']
@@ -112,13 +128,15 @@ def main() -> None:
     report = Report()
     wrong = {name: Judged(name) for name in (*WRONG, LESS)}
     steps = 0
+    unwarned: list[str] = []
     for name, played in recorded(RECORDED, '.jsonl', prefixes):
         judge_again(program, played)
+        unwarned += [f'{name}: {text}' for text in missing_warnings(program, played, report)]
         if not options.only:
             judge_wrong_programs(program, played, wrong)
         report.count(name, played['product'], played['steps'])
         steps += len(played['steps'])
-    failed = report.list_differences()
+    failed = report.list_differences() + unwarned
     for name, record in recorded(connect.RECORDS, '.json', prefixes):
         failed += [f'connect/{name}: {text}' for text in connect.judge_outputs(program, record)]
     failed += [f'the lab hardly notices a program that says "{judged.name}": '

@@ -26,14 +26,25 @@ class Known:
     reason: str
     actions: list[str] = field(default_factory=list)
     sign: str = ''
+    warns: str = ''     # for an optimistic one: text of the program's warning
+    remains: str = ''   # or why there is neither a fix nor a warning
 
     def __post_init__(self) -> None:
         if not self.actions and not self.sign:
             raise ValueError(f'known.yaml: this excuses every step of {self.system}: {self.reason}')
 
     def explains(self, result: dict[str, Any], kind: str) -> bool:
-        return (result['system'] in self.system.split() and kind in self.differs.split() and self.sign in ('', result['sign'])
+        if is_optimistic(kind, result, result['forecast']) and not (self.warns or self.remains):
+            return False
+        return (result['system'] in self.system.split() and kind in self.differs.split()
+                and self.sign in ('', result['sign'])
                 and (not self.actions or result['actions'] in self.actions))
+
+    def text(self) -> str:
+        """What `faultline systems` shows."""
+        if self.warns:
+            return f'Optimistic, with a warning: {self.reason}'
+        return f'Optimistic: {self.reason} {self.remains}' if self.remains else self.reason
 
 
 def keep(result: dict[str, Any]) -> dict[str, Any]:
@@ -51,7 +62,6 @@ class Row:
     optimistic: int = 0     # steps in which the cluster did worse than the program said in any way
     pessimistic: int = 0    # the other steps that differ
     unexplained: int = 0    # those of both without a known reason
-    reasons: list[str] = field(default_factory=list)
 
     def counts(self) -> dict[str, int]:
         """The numbers that `faultline systems` gets."""
@@ -160,7 +170,6 @@ class Report:
         row.optimistic += bool(worse)
         row.pessimistic += bool(found) and not worse
         row.unexplained += bool(unexplained)
-        row.reasons = list(dict.fromkeys([*row.reasons, *filter(None, reasons)]))
         system, command = results[0]['system'], command_for(name, results[0]['actions'])
         self.played[system, command] += 1
         if worse:
@@ -199,11 +208,11 @@ class Report:
             text = file.read()
         entries = yaml.safe_load(text) or {}
         for system, row in self.rows.items():
-            entries[system] = {'product': row.product(), **row.counts(), 'differences': row.reasons}
-        # Also the reasons of other scenarios and systems, which were not played or recorded this time.
+            entries[system] = {'product': row.product(), **row.counts()}
+        # The reasons include those of scenarios and systems that were not played or recorded.
         for system, entry in entries.items():
             entry['differences'] = list(dict.fromkeys(
-                entry['differences'] + [known.reason for known in self.known if system in known.system.split()]))
+                known.text() for known in self.known if system in known.system.split()))
         with open(COMPARED, 'w') as file:
             file.writelines(line + '\n' for line in text.splitlines() if line.startswith('#'))
             for system, entry in sorted(entries.items()):

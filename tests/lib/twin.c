@@ -272,7 +272,7 @@ static void empty_memories(struct work *k)
 {
 	for (uint32_t g = 0; g < k->m->nshards; g++) {
 		struct shard_facts s = shard_facts_of(k->m, g);
-		set stopping = ~members_up(k->m, k->w, g) | k->restarted[g];
+		set stopping = all_restart(k, g) ? ~(set)0 : ~members_up(k->m, k->w, g) | k->restarted[g];
 
 		for (uint32_t i = 0; i < s.n && s.sem->flush == DURATION_NONE && s.sem->min_fragments; i++)
 			if (has(stopping, i) && s.listed_roles[i] != ROLE_ARBITER)

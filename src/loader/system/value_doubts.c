@@ -256,12 +256,26 @@ static void add_guesses(const struct system_use *u, const struct service_draft *
 
 /* ---- known gaps of the model ---- */
 
+/* `patterns` are separated by spaces. */
+static bool fits_some_pattern(const char *patterns, const struct parameter *p)
+{
+	CLEANUP(sb_release) struct strbuf one = {0};
+
+	for (const char *at = patterns; *at; at += one.len + strspn(at + one.len, " ")) {
+		sb_clear(&one);
+		sb_addn(&one, at, strcspn(at, " "));
+		if (setting_value_fits(sb_text(&one), p->value.text, p->unit))
+			return true;
+	}
+	return false;
+}
+
 static bool meets_conditions(const struct system_use *u, const struct system_premise *premise)
 {
 	ARRAY_EACH(c, premise->conditions, premise->nconditions) {
 		const struct parameter *p = find_parameter(&u->params, c->name);
 
-		if (!p || !p->value.text || !setting_value_fits(c->text, p->value.text, p->unit))
+		if (!p || !p->value.text || !fits_some_pattern(c->text, p))
 			return false;
 	}
 	return true;

@@ -75,6 +75,13 @@ static void add_incomplete(struct strbuf *sb, const struct outcome_table *t, uin
 	sb_addc(sb, '.');
 }
 
+/* `check`, `cuts`, `worst` and `odds` count such a loss, because leaders change. */
+static void add_risk_with_other_leader(struct strbuf *sb, const struct outcome *o)
+{
+	if (o->data == DATA_SAFE && o->data_if_moved != DATA_SAFE)
+		sb_add(sb, " Recent writes are at risk if one of the failed replicas was the leader.");
+}
+
 static void add_note_text(struct strbuf *sb, const struct outcome_table *t,
                           const struct problem_note *n)
 {
@@ -84,6 +91,7 @@ static void add_note_text(struct strbuf *sb, const struct outcome_table *t,
 		sb_add_problem_note(sb, t->state, line->now, &(struct noted_shards){
 			.first = line->examples[0], .n = n->nshards, .back = n->back, .sides = t->sides});
 		add_recovery_time(sb, &line->now->outcome);
+		add_risk_with_other_leader(sb, &line->now->outcome);
 	} else if (line->now->outcome.incomplete) {
 		add_incomplete(sb, t, line->examples[0]);
 	}

@@ -8,6 +8,7 @@ services:
     replicas: [n1, n2, n3, {at: n4, role: standby}, {at: n5, role: standby}, {at: n6, role: standby}]
   cache:
     system: redis-cluster
+    cluster-require-full-coverage: "no"
     needs: {masters: down}
     detect: 5s
     shards:

@@ -294,10 +294,10 @@ static const struct sentence rows[] = {
 
 	/* ---- partitions ---- */
 	{"the members of E that it can't reach count as killed in the data verdict of that step",
-	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1", "writes yes, leader x, data tail, rpo 1s, rto 72s"},
+	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1", "writes yes, leader x, data tail, rpo 10s, rto 72s"},
 	{"which is final, as after a death",
-	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1 then join d1", "live 3, leader x, data tail, rpo 1s, rto 0"},
-	{"isolate a then join a costs what kill a then heal a costs",
+	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1 then join d1", "live 3, leader x, data tail, rpo 10s, rto 0"},
+	{"a leader that dies accepts no more writes, so only the lag is lost",
 	 TIMES "ack: leader, replicas: [a, x, y]", "kill d1 then heal d1", "live 3, leader x, data tail, rpo 1s, rto 0"},
 	{"nothing, where every acknowledged write is on a member that it reaches",
 	 TIMES "replicas: [a, x, y]", "isolate d1 then join d1", "live 3, leader x, data safe, rpo 0"},

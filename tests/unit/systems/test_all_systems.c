@@ -129,6 +129,8 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 		sb_addf(sb, "returns_without %d, ", s->returns_without);
 	if (s->handover_loses || s->reads_committed)
 		sb_addf(sb, "lossy %d, committed %d, ", s->handover_loses, s->reads_committed);
+	if (s->shard_outage)
+		sb_addf(sb, "shard_outage %d, ", s->shard_outage);
 	if (s->reads_one)
 		sb_add(sb, "read_from one, ");
 	const duration times[] = { s->lag, s->backup_interval, s->restore, s->detect, s->elect, s->promote, s->operator,

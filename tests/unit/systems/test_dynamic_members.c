@@ -26,7 +26,8 @@
 	"{at: b2, role: standby}, {at: c2, role: standby}]")
 #define MASTERS "masters: {system: redis-cluster-masters, replicas: [a1, b2, c3, {at: b1, role: standby}, " \
 	"{at: c2, role: standby}, {at: a3, role: standby}]}"
-#define SHARDS THREE_AZS "services: {s: {system: redis-cluster, needs: {masters: down}, groups: {" \
+#define SHARDS THREE_AZS "services: {s: {system: redis-cluster, cluster-require-full-coverage: 'no', " \
+	"needs: {masters: down}, groups: {" \
 	"'0': [a1, {at: b1, role: standby}], '1': [b2, {at: c2, role: standby}], '2': [c3, {at: a3, role: standby}]}}, " \
 	MASTERS ", app: {system: load-balancer, needs: {s: {mode: pass, of: all}}, replicas: [a2, b3, c1]}, " \
 	"partial: {system: load-balancer, needs: [s], replicas: [a2, b3, c1]}}\n"
@@ -50,7 +51,7 @@ static const struct step_history stories[] = {
 	 .chapters = {{"cut a1 b1", "yes yes safe, 0, 0"}}},
 	{.name = "redis-cluster: an isolated master is replaced" CLUSTER_SPEC,
 	 .yaml = SERVICE("system: redis-cluster, replicas: [a1, b1]"),
-	 .chapters = {{"isolate a1", "yes yes stale, 1 s, 17 s"}}},
+	 .chapters = {{"isolate a1", "yes yes stale, 15 s, 17 s"}}},
 	{.name = "glusterfs: two bricks that both accepted writes keep only those of one",
 	 .yaml = SERVICE("system: glusterfs, replicas: [a1, b1]"),
 	 .chapters = {{"cut a1 b1 then join a1 b1", "yes yes tail, unbounded, 0"}}},
@@ -210,7 +211,7 @@ static const struct step_history stories[] = {
 	 .chapters = {{"kill a1 b1", "no no lost, unbounded, unbounded"}, {"", "yes yes safe, 0, 15 s", "masters"},
 	              {"", "no no safe, 0, unbounded", "app"}, {"", "partial partial safe, 0, 0", "partial"}}},
 	{.name = "redis-cluster: a master that is cut off stops, and loses what it took" CLUSTER_SPEC, .yaml = SHARDS,
-	 .chapters = {{"isolate a1", "yes yes stale, 1 s, 17 s"}, {"join a1", "yes yes stale, 1 s, 0"}}},
+	 .chapters = {{"isolate a1", "yes yes stale, 15 s, 17 s"}, {"join a1", "yes yes stale, 15 s, 0"}}},
 };
 
 int main(void)

@@ -33,7 +33,7 @@ static const struct step_history stories[] = {
 	              {"heal a1", "yes yes stale, unbounded, 9 s"}, {"heal", "yes yes stale, unbounded, 0"}}},
 	{.name = "kafka-acks1: a leader that is cut off goes on acknowledging, and loses it (Kafka, acks=1)",
 	 .yaml = LOG("kafka-acks1"),
-	 .chapters = {{"isolate a", "yes yes tail, unbounded, 0, split"},
+	 .chapters = {{"isolate a", "yes stale tail, unbounded, 0, split"},
 	              {"join a", "yes yes tail, unbounded, 0", NULL, "b1"}}},
 	{.name = "kafka, acks=all: one that is cut off can't acknowledge (Kafka, min.insync.replicas)",
 	 .yaml = LOG("kafka, min_insync: 2"),

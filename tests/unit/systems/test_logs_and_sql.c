@@ -62,7 +62,7 @@ static const struct step_history stories[] = {
 	              {"heal a2", "yes yes safe, 0, 9 s"}}},
 	{.name = "kafka-acks1: a dead leader takes its newest with it, for good (Kafka, acks=1)",
 	 .yaml = SERVICE("system: kafka-acks1, min_insync: 2, replicas: [a1, b1, c1]"),
-	 .chapters = {{"kill b1 c1", "yes yes safe, 0, 0"}, {"heal", "yes yes safe, 0, 0"},
+	 .chapters = {{"kill b1 c1", "yes stale safe, 0, 0"}, {"heal", "yes yes safe, 0, 0"},
 	              {"kill a1", "yes yes tail, 30 s, 9 s"}, {"heal", "yes yes tail, 30 s, 0"}}},
 
 	/* two and a half datacenters */

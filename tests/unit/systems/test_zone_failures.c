@@ -32,7 +32,7 @@ static const struct row { const char *system, *after[COUNT(failures)]; } table[]
 	{"anycast", {"yes yes safe, 40 s", "yes yes safe, 40 s", "yes yes safe, 40 s", "yes yes safe, 40 s"}},
 	{"aurora-global", {"yes yes safe, 0", "no no tail, -", "no yes safe, -", "no no safe, -"}},
 	{"aurora-instances", {"yes yes safe, 60 s", "yes yes safe, 60 s", "yes yes safe, 60 s", "yes yes safe, 60 s"}},
-	{"aurora", {"yes yes safe, 60 s", "yes yes safe, 60 s", "yes yes safe, 60 s", "yes yes safe, 60 s"}},
+	{"aurora", {"yes yes safe, 60 s", "no no tail, -", "yes yes safe, 60 s", "no no tail, -"}},
 	{"azure-cosmos-db", {"yes yes tail, 15 min", "yes yes tail, 15 min", "yes yes tail, 15 min", "yes yes tail, 15 min"}},
 	{"backup", {"no no backup, 4 h 5 min", "no no backup, 4 h 5 min", "no no backup, 4 h 5 min", "no no backup, 4 h 5 min"}},
 	{"bookkeeper", {"no yes safe, -", "no no tail, -", "yes no tail, 5 s", "no no tail, -"}},
