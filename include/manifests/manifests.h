@@ -161,6 +161,8 @@ const struct src_pos *manifests_positions(const struct manifests *m, size_t *ret
  * with any others, but for exports of nodes and pods.
  */
 bool is_manifest(const struct source *source, bool any_kind);
+/* Whether a file has a custom resource that seems to create several pods, of any operator. */
+bool has_custom_workload(const struct source *source);
 /*
  * Whether a file has errors because it is a template of a Helm chart. `diags`: what manifests_add
  * reported for it. A plain manifest can have "{{" in its texts, too.

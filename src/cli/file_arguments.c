@@ -69,6 +69,18 @@ bool is_manifest_file(const char *path, bool any_kind)
 	return is_pipe(path) ? reads_as_manifest(path, any_kind) : starts_as_manifest(path, any_kind);
 }
 
+bool is_custom_workload_file(const char *path)
+{
+	struct source source;
+	const char *why;
+
+	if (!is_manifest_file(path, true) || !read_named_file(&source, path, &why))
+		return false;
+	bool is = has_custom_workload(&source) && !load_is_export(&source);
+	return_named_file(&source, path);
+	return is;
+}
+
 /* Alone, such a list is a manifest. */
 static bool is_list_for_pods(const char *path)
 {

@@ -26,6 +26,7 @@ struct inputs {
 	VEC(struct input) all; /* without duplicates */
 	struct table seen;     /* index in `all`, by device and inode */
 	size_t found;          /* number of files in directories, with duplicates */
+	word_list json_files;  /* that were passed over in directories */
 };
 
 /*

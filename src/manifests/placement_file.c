@@ -6,6 +6,7 @@
 #include "manifests/workloads_p.h"
 #include "yaml/quoting.h"
 
+#define MAJORITY_SYSTEM "consensus"
 #define PLAIN_SYSTEM "load-balancer" /* any replica is enough */
 
 struct placement_text {
@@ -81,7 +82,7 @@ static const char *system_of(const struct manifests *m, const struct workload *w
 	if (r->system && m->set.members_needed &&
 	    m->set.members_needed(r->system, r->replicas, &needs) && needs == r->needs)
 		return r->system;
-	return r->needs > 1 ? "consensus" : has_data(w) ? "multi-master" : PLAIN_SYSTEM;
+	return r->needs > 1 ? MAJORITY_SYSTEM : has_data(w) ? "multi-master" : PLAIN_SYSTEM;
 }
 
 /* Several workloads can have one name, in other namespaces or of other kinds. */
@@ -111,11 +112,12 @@ static void add_service(struct placement_text *t, size_t number)
 {
 	const struct workload *w = &t->m->workloads.at[number];
 	const char *level = w->required == FAILURE_OF_ZONE && t->has_zones ? "az" : "node";
+	const char *system = system_of(t->m, w);
 
 	sb_add(&t->sb, "  ");
 	add_service_name(t, number);
 	sb_add(&t->sb, ":\n    system: ");
-	sb_add_yaml(&t->sb, system_of(t->m, w));
+	sb_add_yaml(&t->sb, system);
 	sb_addc(&t->sb, '\n');
 	if (w->required != FAILURE_OF_NOTHING)
 		sb_addf(&t->sb, "    survive: {writes: [%s], reads: [%s]}\n", level, level);
@@ -127,6 +129,10 @@ static void add_service(struct placement_text *t, size_t number)
 			add_node_name(t, node, true);
 		}
 	sb_add(&t->sb, "]\n");
+	/* more than a majority, as an erasure set can need */
+	if (!strcmp(system, MAJORITY_SYSTEM) && w->result.needs > written / 2 + 1 &&
+	    w->result.needs <= written)
+		sb_addf(&t->sb, "    write: %u\n", w->result.needs);
 }
 
 bool has_placed_pods(const struct manifests *m, const struct workload *w)

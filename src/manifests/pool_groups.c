@@ -245,7 +245,7 @@ static void report_group(struct group_check *c)
 		last = limits[c->worst] ? w : last;
 	}
 	sb_add_names(&pools, names, n < MOST_POOLS_NAMED ? n : MOST_POOLS_NAMED, n);
-	d = add_manifest_finding(c->m, last, "FL601", SEVERITY_ERROR, last->replicas_pos,
+	d = add_manifest_finding(c->m, last, "FL601", failure_severity(c->m, last), last->replicas_pos,
 	                         "%s may together have up to %u of their %u pods %s %s; if %s fails, %u %s "
 	                         "left, and '%s' needs %u%s", sb_text(&pools), most, c->group->replicas,
 	                         zone ? "in" : "on", domain, domain, left, is_or_are(left), c->group->name,

@@ -53,6 +53,26 @@ static bool creates_pods(const struct resource *r, uint32_t least)
 	return is_custom(r->group) && !yaml_get(r->spec, "partitions") && has_pods(r->spec, least, 0);
 }
 
+bool has_custom_workload(const struct source *source)
+{
+	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
+	CLEANUP(diag_release) struct diag_list ignored = {0};
+
+	if (!is_manifest(source, true) || !yaml_tree_read(&tree, source, &ignored))
+		return false;
+	VEC_EACH(document, &tree.documents) {
+		const char *version = yaml_text(yaml_get(*document, "apiVersion"));
+		const struct resource r = {
+			.spec = yaml_get(*document, "spec"),
+			.group = version ? arena_strndup(&tree.arena, version, strcspn(version, "/")) : "",
+		};
+
+		if (creates_pods(&r, 2))
+			return true;
+	}
+	return false;
+}
+
 bool has_unread_pods(const struct manifests *m, const char *space)
 {
 	VEC_EACH(r, &m->unchecked)

@@ -26,8 +26,10 @@ static struct weak_rule find_weak_rule(const struct workload *w)
 
 	if (w->is_ceph_pool && w->rules.domain_rules) /* its failure domain */
 		return (struct weak_rule){first_pos(w->rules.domain_rules->pos, weak.pos), NULL};
-	if (w->rules.node_name || has_no_spare_copy(w))
+	if (has_no_spare_copy(w))
 		return weak;
+	if (s && w->rules.node_name)
+		return (struct weak_rule){s->pos, "nodeName bypasses this"};
 	if (s && !s->own)
 		return (struct weak_rule){s->pos, "doesn't count these pods"};
 	if (s && !s->required)
@@ -168,12 +170,15 @@ static void describe_failure(struct manifests *m, const struct workload *w, stru
  * Many Deployments are web pages and tools, for which an outage matters less, and so does that of
  * pods without data. Those of a known system, or with a setting, are as important as a database.
  */
-static enum severity failure_severity(const struct workload *w)
+enum severity failure_severity(const struct manifests *m, const struct workload *w)
 {
 	bool is_stateful = w->result.system || !strcmp(w->result.kind, "StatefulSet");
 	bool matters = w->survive || w->system_is_set || w->result.needs > 1 ||
 	               (is_stateful && !w->has_no_data);
 
+	/* a cluster with one node is for development, where no rule can help */
+	if (m->cluster->nodes.len == 1 && !w->survive && !m->set.survive)
+		return SEVERITY_WARNING;
 	return matters ? SEVERITY_ERROR : SEVERITY_WARNING;
 }
 
@@ -189,7 +194,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 	describe_failure(m, w, &text);
 	if (is_guess)
 		sb_add(&text, "; this assumes the namespace 'default', because the manifest names none");
-	d = add_manifest_finding(m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(w),
+	d = add_manifest_finding(m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(m, w),
 	                         weak.pos, "%s", sb_text(&text));
 	d->label = weak.label;
 	diag_identity(diags, d, "'%s' may not survive the failure of a %s", w->result.name,

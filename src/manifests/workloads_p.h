@@ -406,6 +406,7 @@ void set_advice(struct manifests *m, const struct workload *w, struct diag *d, c
 
 /* " (max-replicas = 1)": the setting that decides how many pods it needs. */
 const char *reason_of_need(struct arena *a, const struct workload *w);
+enum severity failure_severity(const struct manifests *m, const struct workload *w);
 void report_workload(struct manifests *m, struct workload *w);
 
 /* ---- room_findings.c ---- */

@@ -19,6 +19,7 @@ static void make_rule(struct planned_rule *rule, const struct scheduler_plan *p,
 		.required = rng_percent(r, 85), .matches = rng_percent(r, 90), .ignores_affinity = rng_percent(r, 20),
 		.honors_taints = rng_percent(r, 25), .per_revision = p->deployment && rng_percent(r, 20),
 	};
+	rule->is_empty = rule->matches && rng_percent(r, 8);
 }
 
 void scheduler_plan_make(struct scheduler_plan *p, struct rng *r)
@@ -43,6 +44,12 @@ void scheduler_plan_make(struct scheduler_plan *p, struct rng *r)
 	for (uint32_t i = 0; i < p->nrules; i++)
 		make_rule(&p->rules[i], p, r);
 	p->others = rng_percent(r, 25) ? 1 + rng_below(r, 2) : 0;
+	if (p->replicas > 1 && !p->volume && rng_percent(r, 20))
+		p->peak = p->replicas + 1 + rng_below(r, 2);
+	if (p->volume == PLANNED_DISK && rng_percent(r, 40))
+		p->closed_zone = 1 + rng_below(r, zones);
+	if (!p->volume && rng_percent(r, 3))
+		p->node_name = 1 + rng_below(r, p->nnodes);
 }
 
 static const char *label_of(const char *key)
@@ -69,7 +76,10 @@ void sb_add_planned_nodes(struct strbuf *sb, const struct scheduler_plan *p)
 
 static void add_selector(struct strbuf *sb, const struct planned_rule *rule)
 {
-	sb_addf(sb, "labelSelector: {matchLabels: {%s: %s}}", rule->own_only ? "name" : "app", rule->matches ? "db" : "none");
+	if (rule->is_empty && !rule->own_only)
+		sb_add(sb, "labelSelector: {}");
+	else
+		sb_addf(sb, "labelSelector: {matchLabels: {%s: %s}}", rule->own_only ? "name" : "app", rule->matches ? "db" : "none");
 	if (rule->per_revision)
 		sb_add(sb, ", matchLabelKeys: [pod-template-hash]");
 }
@@ -112,6 +122,17 @@ static bool has_kind(const struct scheduler_plan *p, enum planned_kind kind)
 	return false;
 }
 
+static void add_allowed_zones(struct strbuf *sb, const struct scheduler_plan *p)
+{
+	if (!p->closed_zone)
+		return;
+	sb_add(sb, ", allowedTopologies: [{matchLabelExpressions: [{key: topology.kubernetes.io/zone, values: [none");
+	for (uint32_t zone = 1; zone <= PLAN_NODES; zone++)
+		if (zone != p->closed_zone)
+			sb_addf(sb, ", z%u", zone);
+	sb_add(sb, "]}]}]");
+}
+
 void sb_add_planned_manifest(struct strbuf *sb, const struct scheduler_plan *p)
 {
 	static const char *const classes[] = {
@@ -130,6 +151,8 @@ void sb_add_planned_manifest(struct strbuf *sb, const struct scheduler_plan *p)
 		sb_add(sb, "  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: disk}}]\n");
 	sb_addf(sb, "  selector: {matchLabels: {name: db}}\n  template:\n    metadata: {labels: {app: db, name: db}}\n    spec:\n      containers: [{name: db, image: %s}]\n"
 	            "      nodeSelector: {pool: data}\n", p->majority ? "etcd" : "nginx");
+	if (p->node_name)
+		sb_addf(sb, "      nodeName: n%u\n", p->node_name - 1);
 	if (has_kind(p, PLANNED_SPREAD))
 		sb_add(sb, "      topologySpreadConstraints:\n");
 	for (uint32_t i = 0; i < p->nrules; i++)
@@ -144,8 +167,15 @@ void sb_add_planned_manifest(struct strbuf *sb, const struct scheduler_plan *p)
 		add_affinity(sb, p, kind, true);
 		add_affinity(sb, p, kind, false);
 	}
-	if (p->volume)
-		sb_addf(sb, "---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disk}, %s}\n", classes[p->volume]);
+	if (p->volume) {
+		sb_addf(sb, "---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disk}, %s", classes[p->volume]);
+		add_allowed_zones(sb, p);
+		sb_add(sb, "}\n");
+	}
+	if (p->peak)
+		sb_addf(sb, "---\n{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: db}, spec: "
+		            "{minReplicas: %u, maxReplicas: %u, scaleTargetRef: {name: db, kind: %s}}}\n", p->replicas, p->peak,
+		        p->deployment ? "Deployment" : "StatefulSet");
 	if (p->others)
 		sb_addf(sb, "---\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: other}\nspec: {replicas: %u, selector: "
 		            "{matchLabels: {name: other}}, template: {metadata: {labels: {app: db, name: other}}}}\n", p->others);
@@ -170,6 +200,7 @@ struct twin_state {
 struct twin_scheduler {
 	const struct scheduler_plan *p;
 	uint32_t needs;
+	uint32_t kept; /* pods that are left when an autoscaler scales down; 0: all */
 	const uint32_t *asked;
 	VEC(struct twin_state) states;
 	struct table seen;
@@ -303,6 +334,8 @@ static bool rule_accepts(const struct twin_scheduler *s, const struct twin_state
 
 	if (!rule->required)
 		return true;
+	if (rule->kind == PLANNED_SPREAD && rule->is_empty && !rule->own_only && !rule->per_revision)
+		return domain; /* it counts no pod */
 	switch (rule->kind) {
 	case PLANNED_SPREAD:
 		return domain && spread_accepts(s, now, rule, node, pod, others, counted_others(s, rule));
@@ -316,6 +349,10 @@ static bool accepts(const struct twin_scheduler *s, const struct twin_state *now
 {
 	const struct planned_node *n = &s->p->nodes[node];
 
+	if (s->p->node_name) /* only the kubelet checks the pod */
+		return node + 1 == s->p->node_name && n->selected && now->away != node;
+	if (s->p->closed_zone && (!n->zone || n->zone == s->p->closed_zone))
+		return false;
 	if (!n->selected || n->tainted || !has_keys(s->p, node) || now->away == node)
 		return false;
 	if ((pod->host != ANYWHERE && pod->host != node) ||
@@ -358,6 +395,8 @@ static bool place_all(struct twin_scheduler *s, const struct twin_state *now)
 /* Whether the other workload can close all domains that an anti-affinity rule leaves for waiting pods. */
 static bool others_block(const struct twin_scheduler *s, const struct twin_state *now)
 {
+	if (s->p->node_name)
+		return false;
 	for (uint32_t k = 0; k < s->p->nrules; k++) {
 		const struct planned_rule *rule = &s->p->rules[k];
 		uint32_t open = 0;
@@ -416,6 +455,7 @@ static void update_on(struct twin_scheduler *s, const struct twin_state *now)
 {
 	uint32_t old = count(now, false), new = count(now, true), all = old + new;
 	struct twin_pod pod = fresh_pod();
+	bool goes_on = all > s->p->replicas - s->p->unavailable;
 
 	pod.new = 1;
 	for (uint32_t node = 0; node < s->p->nnodes && new < s->p->replicas && all < s->p->replicas + s->p->surge; node++) {
@@ -426,6 +466,7 @@ static void update_on(struct twin_scheduler *s, const struct twin_state *now)
 			continue;
 		while (next.pods[slot].exists)
 			slot++;
+		goes_on = true;
 		next.pods[slot] = pod;
 		next.pods[slot].node = (uint8_t)node;
 		add_state(s, next);
@@ -438,6 +479,7 @@ static void update_on(struct twin_scheduler *s, const struct twin_state *now)
 		next.pods[i] = (struct twin_pod){0};
 		add_state(s, next);
 	}
+	s->ret.stuck |= old && !goes_on;
 	if (old)
 		return;
 	struct twin_state next = *now;
@@ -479,6 +521,32 @@ static void measure(struct twin_scheduler *s, const struct twin_state *now)
 	s->ret.permits |= !memcmp(host, s->asked, sizeof(host));
 }
 
+/* Removes pods from number `first` on in every way, until `left` of them are gone. */
+static void scale_down(struct twin_scheduler *s, struct twin_state now, uint32_t first, uint32_t left)
+{
+	if (!left) {
+		measure(s, &now);
+		return;
+	}
+	for (uint32_t i = first; i < PLAN_PODS; i++) {
+		struct twin_state next = now;
+
+		next.pods[i] = (struct twin_pod){0};
+		if (now.pods[i].exists && now.pods[i].node != ABSENT)
+			scale_down(s, next, i + 1, left - 1);
+	}
+}
+
+/* Pods that never started go first. */
+static void measure_kept(struct twin_scheduler *s, const struct twin_state *now)
+{
+	uint32_t placed = 0;
+
+	for (uint32_t i = 0; i < PLAN_PODS; i++)
+		placed += now->pods[i].exists && now->pods[i].node != ABSENT;
+	scale_down(s, *now, 0, s->kept && placed > s->kept ? placed - s->kept : 0);
+}
+
 static void visit_from(struct twin_scheduler *s, size_t at)
 {
 	for (; at < s->states.len && !s->ret.given_up; at++) {
@@ -492,7 +560,7 @@ static void visit_from(struct twin_scheduler *s, size_t at)
 		if (now.away != PRESENT_ALL) {
 			drain_on(s, &now);
 		} else if (!placed || others_block(s, &now)) {
-			measure(s, &now);
+			measure_kept(s, &now);
 			vec_push(&s->settled, (uint32_t)at);
 		}
 	}
@@ -535,9 +603,10 @@ static void choose_volumes(struct twin_scheduler *s, struct twin_state *start, u
 	}
 }
 
-struct twin_answer twin_schedule(const struct scheduler_plan *p, uint32_t needs, const uint32_t asked[PLAN_NODES])
+static struct twin_answer play(const struct scheduler_plan *p, uint32_t needs, uint32_t kept,
+                               const uint32_t asked[PLAN_NODES])
 {
-	struct twin_scheduler s = {.p = p, .needs = needs, .asked = asked, .first = true};
+	struct twin_scheduler s = {.p = p, .needs = needs, .kept = kept, .asked = asked, .first = true};
 	struct twin_state start = {.away = PRESENT_ALL};
 
 	for (uint32_t i = 0; i < p->replicas; i++)
@@ -573,4 +642,22 @@ struct twin_answer twin_schedule(const struct scheduler_plan *p, uint32_t needs,
 	vec_free(&s.settled);
 	table_release(&s.seen);
 	return s.ret;
+}
+
+struct twin_answer twin_schedule(const struct scheduler_plan *p, uint32_t needs, const uint32_t asked[PLAN_NODES])
+{
+	struct twin_answer all = play(p, needs, 0, asked);
+	struct scheduler_plan grown = *p;
+
+	for (grown.replicas = p->replicas + 1; grown.replicas <= p->peak; grown.replicas++) {
+		struct twin_answer later = play(&grown, needs, p->replicas, asked);
+
+		all.worst_zone = later.worst_zone > all.worst_zone ? later.worst_zone : all.worst_zone;
+		all.worst_host = later.worst_host > all.worst_host ? later.worst_host : all.worst_host;
+		all.zone_fails |= later.zone_fails;
+		all.host_fails |= later.host_fails;
+		all.permits |= later.permits;
+		all.given_up |= later.given_up;
+	}
+	return all;
 }

@@ -29,6 +29,9 @@ struct scheduler_plan {
 	uint32_t replicas;
 	bool deployment, majority;
 	uint32_t surge, unavailable;
+	uint32_t peak; /* maxReplicas of an autoscaler; 0: there is none */
+	uint32_t closed_zone; /* allowedTopologies of the disks exclude it; 0: none */
+	uint32_t node_name; /* the number of the node plus one; 0: none */
 	enum planned_volume volume;
 	uint32_t others; /* pods of another workload, which share a label with these */
 	uint32_t nrules;
@@ -37,6 +40,7 @@ struct scheduler_plan {
 		const char *key; /* "zone", "rack" or "host" */
 		uint32_t skew, min_domains;
 		bool required, matches, ignores_affinity, honors_taints, per_revision;
+		bool is_empty; /* its selector */
 		bool own_only; /* it doesn't count pods of the other workload */
 	} rules[PLAN_RULES + 1]; /* one more can be added */
 };
@@ -47,7 +51,7 @@ void sb_add_planned_nodes(struct strbuf *sb, const struct scheduler_plan *p);
 
 struct twin_answer {
 	uint32_t first_zone, first_host, worst_zone, worst_host;
-	bool pending, zone_fails, host_fails;
+	bool pending, stuck, zone_fails, host_fails;
 	bool permits; /* the placement that was asked about */
 	bool given_up; /* too many states */
 };

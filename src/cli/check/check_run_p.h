@@ -29,7 +29,7 @@ struct check_run {
 	struct affected_files affected; /* in a hook */
 	size_t ninputs, nchecked;
 	bool show_tolerance;
-	bool skipped_manifests; /* because no nodes are set */
+	word_list skipped_manifests; /* because no nodes are set */
 	bool skipped_templates; /* of Helm charts */
 	bool checked_manifests, has_kustomization;
 	bool skipped_load; /* with --load, of services without `survive` */

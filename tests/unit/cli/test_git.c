@@ -453,7 +453,7 @@ static void a_manifest_without_nodes__belongs_to_any_cluster(void **state)
 		"budget etcd 2 >pdb/b.yaml\n"
 		"for dir in apps pdb; do for files in 'apps/e.yaml pdb/b.yaml' 'pdb/b.yaml apps/e.yaml'; do\n"
 		"	echo 'nodes: 3x4' >$dir/.faultline.yaml\n"
-		"	run 1 check $files; says FL602; says '^failed: 1 error in 2 files'; run 1 check --new-only HEAD $files\n"
+		"	run 1 check $files; says FL602; says '^failed: 1 error, 1 note in 2 files'; run 1 check --new-only HEAD $files\n"
 		"	run 0 import $files; says node-1-4; rm $dir/.faultline.yaml\n"
 		"done; done\n"
 		"echo 'nodes: 3x4' >apps/.faultline.yaml; commit; run 0 check --new-only HEAD apps/e.yaml pdb/b.yaml\n"
@@ -476,7 +476,7 @@ static void a_complete_workload_in_a_patch__is_checked_if_it_is_named(void **sta
 		"(export PRE_COMMIT=1; run 0 check -q e.yaml; says FL605; run 0 diff --git HEAD e.yaml; says 'as a patch')\n"
 		"run 0 check -q q.yaml; says FL605; run 0 diff --git HEAD q.yaml; says 'as a patch'\n"
 		"run 1 whatif q.yaml kill zone-1; says \"lists 'q.yaml' as a patch\"\n"
-		"sed 's/image: etcd/name: etcd/' e.yaml >b.yaml; run 0 check --fail-on note b.yaml\n"
+		"sed 's/image: etcd/name: etcd/' e.yaml >b.yaml; run 0 check b.yaml; says FL605\n"
 		"echo 'resources: [e.yaml]' >>kustomization.yaml; run 1 check .; says FL601\n"
 		/* a note doesn't prevent a placement */
 		"sed 's/Rabbitmq/Other/' q.yaml >o.yaml; run 0 check o.yaml e.yaml --select FL605; says OtherCluster\n"

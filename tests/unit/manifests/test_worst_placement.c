@@ -54,6 +54,10 @@ static void assert_same(const struct placement_answer *a, const struct twin_answ
 	        a->pending, a->fails[0], a->fails[1]);
 	sb_addf(&expected, "first %u %u worst %u %u pending %d fails %d %d", t->first_zone, t->first_host, t->worst_zone,
 	        t->worst_host, t->pending, t->zone_fails, t->host_fails);
+	if (!a->pending) { /* otherwise, it isn't reported */
+		sb_addf(&found, " stuck %d", a->stuck);
+		sb_addf(&expected, " stuck %d", t->stuck);
+	}
 	if (strcmp(sb_text(&found), sb_text(&expected)) != 0 || !t->permits)
 		printf("%s\n", text);
 	assert_string_equal(sb_text(&found), sb_text(&expected));
@@ -71,7 +75,7 @@ static void assert_limited(const struct planned *p, const struct placement_answe
 	struct placement_answer limits = {.pods = pods};
 	struct pod_filter filter;
 
-	if (q.volumes_first)
+	if (q.volumes_first || w->peak)
 		return;
 	pod_filter_init(&filter, q.cluster, q.rules);
 	limit_placements(&q, &filter, FAILURE_OF_ZONE, &limits);
@@ -158,11 +162,17 @@ static bool follow(struct scheduler_plan *p, const struct diag *d, const char *t
 			return true;
 		hint = strstr(hint, and) + strlen(and);
 	}
-	p->replicas = number_in(hint, "replicas: ", p->replicas);
+	if (!strncmp(hint, "remove nodeName", 15)) {
+		p->node_name = 0;
+		if (!strstr(hint, and))
+			return true;
+		hint = strstr(hint, and) + strlen(and);
+	}
+	p->replicas = number_in(hint, "replicas: ", number_in(hint, "minReplicas: ", p->replicas));
 	if (!strncmp(hint, "add ", 4)) {
 		rule = &p->rules[p->nrules++];
 		*rule = (struct planned_rule){.key = strstr(hint, "hostname") ? "host" : "zone", .matches = true};
-	} else if (!strncmp(hint, "set replicas", 12)) {
+	} else if (!strncmp(hint, "set replicas", 12) || !strncmp(hint, "set minReplicas", 15)) {
 		return true;
 	} else {
 		rule = find_rule(p, text, d->pos.line);

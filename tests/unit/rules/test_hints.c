@@ -426,7 +426,7 @@ static const struct row {
 	{"FL601", NO_HELP("test_manifests has these findings, of Kubernetes manifests")},
 	{"FL602", NO_HELP("likewise")}, {"FL603", NO_HELP("likewise")}, {"FL604", NO_HELP("likewise")},
 	{"FL605", NO_HELP("likewise")}, {"FL606", NO_HELP("likewise")}, {"FL607", NO_HELP("likewise")},
-	{"FL608", NO_HELP("likewise")},
+	{"FL608", NO_HELP("likewise")}, {"FL609", NO_HELP("likewise")}, {"FL610", NO_HELP("likewise")},
 };
 
 static void check_piece(const char *piece, struct diag_list *ret)
