@@ -213,8 +213,21 @@ static uint32_t choose_node(const struct pod_filter *f, const struct domain_coun
 	return best;
 }
 
-/* Fills the domain of `target` as far as the rules permit. Returns how many pods were placed. */
-static uint32_t place_example(const struct limiting *l, uint32_t target, uint32_t *ret_pods)
+static bool can_be_closed(const struct pod_filter *f, const struct domain_counts *counts,
+                          const struct node_pods *pods)
+{
+	for (uint32_t i = 0; i < f->nrules; i++)
+		if (others_can_close_spread(f, counts, pods, NULL, i))
+			return true;
+	return false;
+}
+
+/*
+ * Fills the domain of `target` as far as the rules permit. Returns how many pods were placed.
+ * Lowers `fewest` to the number at which pods of other workloads can keep out the next one.
+ */
+static uint32_t place_example(const struct limiting *l, uint32_t target, uint32_t *ret_pods,
+                              uint32_t *fewest)
 {
 	const struct pod_filter *f = l->f;
 	CLEANUP(free_pointer) struct node_pods *pods = xcalloc(f->nnodes + 1, sizeof(*pods));
@@ -226,6 +239,8 @@ static uint32_t place_example(const struct limiting *l, uint32_t target, uint32_
 		node = choose_node(f, &counts, pods, target);
 		if (node == NO_DOMAIN || work_spend(l->q->work_limit, 1 + f->nnodes / 64))
 			break;
+		if (placed < *fewest && can_be_closed(f, &counts, pods))
+			*fewest = placed;
 		pods[node].old++;
 		count_new_pod(f, node, &counts);
 	}
@@ -289,10 +304,12 @@ void limit_placements(const struct placement_question *q, const struct pod_filte
 		ret->worst[i] = largest_limit(&l, i, true, &node);
 		target = i == level ? node : target;
 	}
-	placed = place_example(&l, target, ret->pods);
+	ret->fewest = q->replicas;
+	placed = place_example(&l, target, ret->pods, &ret->fewest);
 	measure_example(&l, ret->pods, shown);
 	ret->pending = placed < q->replicas && placed < MOST_PLACED;
-	ret->fewest = placed < MOST_PLACED ? placed : q->replicas;
+	if (placed < MOST_PLACED)
+		ret->fewest = smaller(ret->fewest, placed);
 	/* Pods of other workloads can be in so many domains that fewer pods start. */
 	for (uint32_t i = 0; i < l.f->nrules; i++) {
 		const struct filter_rule *rule = &l.f->rules[i];

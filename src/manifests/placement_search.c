@@ -48,6 +48,8 @@ struct placement_search {
 	struct node_pods *changed;      /* the nodes of a zone in `next` */
 	VEC(uint32_t) settled;  /* states that can last: all nodes are present */
 	bool *seen;             /* [domain] of a rule */
+	bool *wanted;           /* [node]: a pod waits that may go there */
+	bool has_others;        /* a rule counts pods of other workloads that can close domains */
 	bool first;             /* nothing but first placements so far */
 	bool full;              /* too many states, or too much work */
 	uint64_t work;
@@ -246,10 +248,15 @@ static bool place_waiting_pods(struct placement_search *s)
 
 /*
  * Whether pods of other workloads can be in all domains that are left for the waiting pods. Each
- * anti-affinity rule is looked at alone.
+ * rule is looked at alone.
  */
 static bool others_can_block(struct placement_search *s)
 {
+	for (uint32_t i = 0; i < s->f->nnodes; i++)
+		s->wanted[i] = any_waits_for(s, i);
+	for (uint32_t i = 0; i < s->f->nrules; i++)
+		if (others_can_close_spread(s->f, &s->counts, s->now_pods, s->wanted, i))
+			return true;
 	ARRAY_EACH(rule, s->f->rules, s->f->nrules) {
 		uint32_t open = 0;
 
@@ -257,8 +264,7 @@ static bool others_can_block(struct placement_search *s)
 			continue;
 		memset(s->seen, 0, rule->ndomains * sizeof(*s->seen));
 		for (uint32_t i = 0; i < s->f->nnodes && open <= rule->others; i++) {
-			if (!any_waits_for(s, i) ||
-			    !node_accepts(s->f, &s->counts, s->now_pods, i, REVISION_OLD))
+			if (!s->wanted[i] || !node_accepts(s->f, &s->counts, s->now_pods, i, REVISION_OLD))
 				continue;
 			if (rule->domain[i] == NO_DOMAIN) {
 				open = UINT32_MAX; /* anti-affinity never closes this node */
@@ -455,7 +461,7 @@ static void visit(struct placement_search *s, uint32_t number)
 	bool placed = place_waiting_pods(s);
 	if (away < s->f->nnodes) {
 		continue_drain(s, away);
-	} else if (!placed || others_can_block(s)) {
+	} else if (!placed || (s->has_others && others_can_block(s))) {
 		measure(s);
 		vec_push(&s->settled, number);
 	}
@@ -551,8 +557,9 @@ bool search_placements(const struct placement_question *q, const struct pod_filt
 	if (q->replicas > MOST_SEARCHED)
 		return false;
 	ARRAY_EACH(rule, filter->rules, filter->nrules)
-		if (rule->kind == RULE_APART)
+		if (rule->kind != RULE_TOGETHER)
 			raise(&others, rule->others);
+	s.has_others = others > 0;
 	reduced_cluster_init(&s.cluster, filter, q->replicas + q->surge + others);
 	s.f = &s.cluster.filter;
 	s.counts = domain_counts_new(s.f);
@@ -562,6 +569,7 @@ bool search_placements(const struct placement_question *q, const struct pod_filt
 	s.now_pods = xcalloc(s.f->nnodes + 1, sizeof(*s.now_pods));
 	s.changed = xcalloc(s.f->nnodes + 1, sizeof(*s.changed));
 	s.seen = xcalloc(s.f->ndomains + 1, sizeof(*s.seen));
+	s.wanted = xcalloc(s.f->nnodes + 1, sizeof(*s.wanted));
 	s.first = true;
 	s.ret->fewest = s.q->replicas;
 	add_starts(&s);
@@ -576,7 +584,7 @@ bool search_placements(const struct placement_question *q, const struct pod_filt
 	}
 	table_release(&s.content_index);
 	free_all(s.now, s.next, s.now_pods, s.changed, s.seen, s.contents.at, s.pods.at, s.states.at,
-	         s.settled.at);
+	         s.settled.at, s.wanted);
 	table_release(&s.index);
 	domain_counts_free(&s.counts);
 	pod_filter_release(&s.cluster.filter);

@@ -256,3 +256,54 @@ bool node_accepts(const struct pod_filter *f, const struct domain_counts *counts
 			return false;
 	return true;
 }
+
+static bool other_rules_accept(const struct pod_filter *f, const struct domain_counts *counts,
+                               const struct node_pods *pods, uint32_t node, uint32_t except)
+{
+	if (!f->usable[node] || pods[node].presence != NODE_PRESENT)
+		return false;
+	for (uint32_t i = 0; i < f->nrules; i++)
+		if (i != except && !rule_accepts(f, counts, i, node, REVISION_OLD))
+			return false;
+	return true;
+}
+
+/*
+ * The other pods must lift each open domain maxSkew above the emptiest closed one. Without a closed
+ * domain, the emptiest one always accepts a pod.
+ */
+bool others_can_close_spread(const struct pod_filter *f, const struct domain_counts *counts,
+                             const struct node_pods *pods, const bool *wanted,
+                             uint32_t rule_number)
+{
+	const struct filter_rule *rule = &f->rules[rule_number];
+
+	if (rule->kind != RULE_SPREAD || !rule->others)
+		return false;
+	CLEANUP(free_pointer) bool *open = xcalloc(rule->ndomains + 1, sizeof(*open));
+	uint32_t least = UINT32_MAX, known = rule->more;
+	uint64_t missing = 0;
+
+	for (uint32_t i = 0; i < f->nnodes; i++)
+		if ((!wanted || wanted[i]) && rule->domain[i] != NO_DOMAIN &&
+		    other_rules_accept(f, counts, pods, i, rule_number))
+			open[rule->domain[i]] = true;
+	for (uint32_t d = 0; d < rule->ndomains; d++) {
+		uint32_t n = pods_in(rule, counts, d, REVISION_OLD);
+
+		known += counts->known[rule->first + d];
+		if (counts->known[rule->first + d] && !open[d] && n < least)
+			least = n;
+	}
+	if (known < rule->min_domains)
+		least = 0;
+	if (least == UINT32_MAX)
+		return false;
+	for (uint32_t d = 0; d < rule->ndomains; d++) {
+		uint32_t n = pods_in(rule, counts, d, REVISION_OLD);
+
+		if (open[d] && n < least + rule->max_skew)
+			missing += least + rule->max_skew - n;
+	}
+	return missing <= rule->others;
+}

@@ -72,5 +72,12 @@ void count_new_pod(const struct pod_filter *f, uint32_t node, struct domain_coun
 /* Whether the scheduler may place a pod on the node. */
 bool node_accepts(const struct pod_filter *f, const struct domain_counts *counts,
                   const struct node_pods *pods, uint32_t node, enum pod_revision revision);
+/*
+ * Whether the pods of other workloads that a spread constraint counts can be placed so that it
+ * excludes all nodes that the other rules leave. `wanted`: [node] a pod waits for it; NULL for all.
+ */
+bool others_can_close_spread(const struct pod_filter *f, const struct domain_counts *counts,
+                             const struct node_pods *pods, const bool *wanted,
+                             uint32_t rule_number);
 
 #endif

@@ -370,31 +370,54 @@ const char *explain_too_few_domains(struct manifests *m, const struct workload *
 	                    w->data.remedy ? ", or " : "", w->data.remedy ? w->data.remedy : "");
 }
 
-const char *exclude_other_pods(struct manifests *m, const struct workload *w,
-                               enum failure_level level)
+/*
+ * Whether all pods start, and survive a failure of the level, if a spread constraint counts only
+ * them. NULL stands for all terms of anti-affinity.
+ */
+static bool works_without_others(struct manifests *m, const struct workload *w,
+                                 enum failure_level level, const struct domain_rule *spread)
 {
 	struct placement_question q = question_of(m, w);
 	struct pod_rules rules = w->rules;
 	struct placement_answer answer;
-	bool any = false, works;
+	bool any = false;
 
 	rules.domain_rules = NULL;
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next) {
 		struct domain_rule copy = *d;
+		bool is_meant = spread ? d == spread : d->kind == RULE_APART;
 
-		any |= d->kind != RULE_SPREAD && d->required && d->others;
-		if (d->kind != RULE_SPREAD && d->others > w->lookalikes)
+		if (is_meant && d->required && d->others > w->lookalikes) {
 			copy.others = w->lookalikes;
+			any = true;
+		}
 		add_domain_rule(&m->arena, copy, &rules);
 	}
-	if (!any || !w->selector.first)
-		return NULL;
+	if (!any)
+		return false;
 	q.rules = &rules;
 	place_workload(&q, w, level == FAILURE_OF_HOST ? level : FAILURE_OF_ZONE, &answer);
-	works = !answer.pending && (level == FAILURE_OF_NOTHING || !answer.fails[level]);
 	free(answer.pods);
-	return works ? arena_printf(&m->arena, "its anti-affinity also excludes nodes with pods of other "
-	                            "workloads; set %s there", selector_text(&w->selector, &m->arena)) : NULL;
+	return !answer.pending && (level == FAILURE_OF_NOTHING || !answer.fails[level]);
+}
+
+const char *exclude_other_pods(struct manifests *m, const struct workload *w,
+                               enum failure_level level)
+{
+	if (!w->selector.first)
+		return NULL;
+	const char *selector = selector_text(&w->selector, &m->arena);
+	if (works_without_others(m, w, level, NULL))
+		return arena_printf(&m->arena, "its anti-affinity also excludes nodes with pods of other "
+		                    "workloads; set %s there", selector);
+	if (!w->answer.pending)
+		return NULL;
+	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next)
+		if (d->kind == RULE_SPREAD && !yaml_get(d->written, "matchLabelKeys") &&
+		    works_without_others(m, w, level, d))
+			return arena_printf(&m->arena, "its topologySpreadConstraint for %s also counts pods of other "
+			                    "workloads; set %s there", d->key, selector);
+	return NULL;
 }
 
 /* The arbiter may be in the same domain as a member. */

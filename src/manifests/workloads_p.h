@@ -520,7 +520,7 @@ uint32_t count_open_domains(const struct cluster *c, const struct pod_rules *rul
 /* The spread constraint that a remedy changes, or NULL. */
 const struct domain_rule *find_constraint(const struct workload *w);
 /*
- * Advice to let anti-affinity count only pods of the workload, or NULL. It is given if that lets
+ * Advice to let a rule count only pods of the workload, or NULL. It is given if that lets
  * all of them start, and survive a failure of the level, if any.
  */
 const char *exclude_other_pods(struct manifests *m, const struct workload *w,

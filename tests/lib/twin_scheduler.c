@@ -392,7 +392,37 @@ static bool place_all(struct twin_scheduler *s, const struct twin_state *now)
 	return any;
 }
 
-/* Whether the other workload can close all domains that an anti-affinity rule leaves for waiting pods. */
+/* Whether a waiting pod has a node while the pods that a spread constraint also counts are in these domains. */
+static bool any_fits_beside(const struct twin_scheduler *s, const struct twin_state *now, uint32_t rule,
+                            const uint32_t others[TWIN_DOMAINS])
+{
+	struct scheduler_plan relaxed = *s->p;
+	const struct twin_scheduler without = {.p = &relaxed};
+
+	relaxed.rules[rule].skew = 2 * PLAN_PODS;
+	for (uint32_t i = 0; i < PLAN_PODS; i++)
+		for (uint32_t node = 0; node < s->p->nnodes; node++)
+			if (now->pods[i].exists && now->pods[i].node == ABSENT && accepts(&without, now, node, &now->pods[i]) &&
+			    spread_fits(s, now, &s->p->rules[rule], node, &now->pods[i], others))
+				return true;
+	return false;
+}
+
+/* Tries all domains for the `left` pods of the other workload. */
+static bool spread_closes(const struct twin_scheduler *s, const struct twin_state *now, uint32_t rule,
+                          uint32_t others[TWIN_DOMAINS], uint32_t left)
+{
+	bool closes = !left && !any_fits_beside(s, now, rule, others);
+
+	for (uint32_t domain = 0; left && !closes && domain < TWIN_DOMAINS; domain++) {
+		others[domain]++;
+		closes = spread_closes(s, now, rule, others, left - 1);
+		others[domain]--;
+	}
+	return closes;
+}
+
+/* Whether the other workload can close all domains that a rule leaves for waiting pods. */
 static bool others_block(const struct twin_scheduler *s, const struct twin_state *now)
 {
 	if (s->p->node_name)
@@ -401,6 +431,9 @@ static bool others_block(const struct twin_scheduler *s, const struct twin_state
 		const struct planned_rule *rule = &s->p->rules[k];
 		uint32_t open = 0;
 
+		if (rule->kind == PLANNED_SPREAD && rule->required && !rule->is_empty && counted_others(s, rule) &&
+		    spread_closes(s, now, k, (uint32_t[TWIN_DOMAINS]){0}, s->p->others))
+			return true;
 		if (rule->kind != PLANNED_APART || !rule->required || !counted_others(s, rule))
 			continue;
 		for (uint32_t i = 0; i < PLAN_PODS; i++)

@@ -40,6 +40,7 @@ spec:
       - topologyKey: topology.kubernetes.io/zone
         whenUnsatisfiable: DoNotSchedule
         maxSkew: 1
+        minDomains: 3
         labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: shop, app.kubernetes.io/name: redis}}
       containers:
       - {name: redis, image: bitnami/redis:8.2}

@@ -154,6 +154,11 @@ static bool follow(struct scheduler_plan *p, const struct diag *d, const char *t
 			p->rules[i].own_only |= p->rules[i].kind == PLANNED_APART;
 		return true;
 	}
+	if (d->hint && strstr(d->hint, "also counts pods of other")) {
+		for (uint32_t i = 0; i < p->nrules; i++)
+			p->rules[i].own_only |= p->rules[i].kind == PLANNED_SPREAD;
+		return true;
+	}
 	if (!d->hint || !strstr(d->hint, "may then fail"))
 		return false;
 	if (!strncmp(hint, "set volumeBindingMode", 21)) {
