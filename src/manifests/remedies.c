@@ -579,6 +579,15 @@ const char *prevent_gathering(struct manifests *m, const struct workload *w)
 	return try_changes(&r, ALL_DOMAINS);
 }
 
+static const char *remark_on_change(const struct remedy_search *r)
+{
+	if (r->volumes_wait)
+		return ". To change the class, delete it and create it again";
+	if (r->w->peak > r->w->result.replicas && r->replicas > r->w->result.replicas)
+		return ". With a lower maximum, or with a descheduler, fewer pods are enough";
+	return "";
+}
+
 const char *choose_remedy(struct manifests *m, const struct workload *w)
 {
 	struct remedy_search r = begin_search(m, w);
@@ -604,5 +613,5 @@ const char *choose_remedy(struct manifests *m, const struct workload *w)
 	if (!text)
 		return explain_no_change(&r);
 	return arena_printf(&m->arena, "%s%s%s", text, promise_text(m, w, r.replicas, w->required),
-	                    r.volumes_wait ? ". To change the class, delete it and create it again" : "");
+	                    remark_on_change(&r));
 }
