@@ -49,7 +49,7 @@ services:
     replicas: [minio-1, minio-2, minio-3, minio-4]
 
 scenarios:
-  five-drives-of-a-set: [kill minio-1/d1 minio-1/d2 minio-2/d1 minio-2/d2 minio-3/d1, heal]
-  node-and-drive: [kill minio-1, kill minio-2/d1, heal]
-  half: [kill minio-1 minio-2, heal]
-  half-drained: [drain minio-1 minio-2, heal]
+  five-drives-of-a-set: [kill minio-1/d1 minio-1/d2 minio-2/d1 minio-2/d2 minio-3/d1, heal, repair]
+  node-and-drive: [kill minio-1, kill minio-2/d1, heal, repair]
+  half: [kill minio-1 minio-2, heal, repair]
+  half-drained: [drain minio-1 minio-2, heal, repair]

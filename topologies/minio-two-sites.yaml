@@ -37,5 +37,5 @@ services:
     replicas: [zurich, geneva]
 
 scenarios:
-  site: [kill zurich, heal zurich]
-  line: [cut zurich geneva, join zurich geneva]
+  site: [kill zurich, heal zurich, repair]
+  line: [cut zurich geneva, join zurich geneva, repair]

@@ -48,8 +48,8 @@ services:
     replicas: [w1, w2, w3]
 
 scenarios:
-  one-after-the-other: [kill v1, kill v3, kill v5, heal]
-  two-at-once: [kill v1 v3, heal]
+  one-after-the-other: [kill v1, kill v3, kill v5, heal, repair]
+  two-at-once: [kill v1 v3, heal, repair]
   cold-start:
     - {do: drain region-1, say: "All machines are shut down cleanly."}
     - {do: heal region-1, say: "The machines start again. Vault is sealed until the key management service responds, and that service waits for Vault."}

@@ -76,7 +76,7 @@ static const struct row { const char *system, *after[COUNT(failures)]; } table[]
 	{"longhorn", {"yes yes safe, 8 s", "yes yes safe, 8 s", "yes yes safe, 8 s", "yes yes safe, 8 s"}},
 	{"master-slave", {"no stale stale, 31 min 30 s", "no stale stale, 31 min 30 s", "no stale stale, 31 min 30 s", "no stale stale, 31 min 30 s"}},
 	{"minio-site-replication", {"yes yes tail, 60 s", "yes yes tail, 60 s", "yes yes tail, 60 s", "yes yes tail, 60 s"}},
-	{"minio", {"yes yes safe, 0", "no no lost, -", "yes yes safe, 0", "no no lost, -"}},
+	{"minio", {"yes yes safe, 30 s", "no no lost, -", "yes yes safe, 30 s", "no no lost, -"}},
 	{"mirrormaker", {"yes yes safe, 9 s", "yes yes safe, 9 s", "yes yes safe, 9 s", "yes yes safe, 9 s"}},
 	{"mongodb", {"yes yes safe, 20 s", "no no tail, -", "yes yes safe, 20 s", "no no tail, -"}},
 	{"multi-master", {"yes yes tail, 10 s", "yes yes tail, 10 s", "yes yes tail, 10 s", "yes yes tail, 10 s"}},
