@@ -51,5 +51,5 @@ services:
 scenarios:
   five-drives-of-a-set: [kill minio-1/d1 minio-1/d2 minio-2/d1 minio-2/d2 minio-3/d1, heal, repair]
   node-and-drive: [kill minio-1, kill minio-2/d1, heal, repair]
-  half: [kill minio-1 minio-2, heal, repair]
-  half-drained: [drain minio-1 minio-2, heal, repair]
+  half: [kill minio-1 minio-2, heal]
+  half-drained: [drain minio-1 minio-2, heal]

@@ -233,6 +233,8 @@ static void parameters__have_an_effect_each(void **state)
 				continue; /* matters for up to 8 servers, see tests/truth */
 			if (!strcmp(b->name, "seaweedfs") && !strncmp(line + 2, "placement:", 10))
 				continue; /* matters with fewer copies than servers, see tests/answers */
+			if (!strcmp(b->name, "vault") && !strncmp(line + 2, "min_quorum:", 11))
+				continue; /* matters with cleanup_dead_servers, see test_dynamic_members.c */
 			if (!strncmp(line + 2, "two_node:", 9))
 				continue; /* matters for two nodes, see tests/answers/names.jsonl */
 			snprintf(name, sizeof name, "%.*s", (int)strcspn(line + 2, ":"), line + 2);

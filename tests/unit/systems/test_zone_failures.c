@@ -92,6 +92,8 @@ static const struct row { const char *system, *after[COUNT(failures)]; } table[]
 	{"postgres-patroni-sync", {"yes yes safe, 40 s", "no stale stale, 30 min 40 s", "no stale stale, 30 min 40 s", "no stale stale, 30 min 40 s"}},
 	{"postgres-patroni", {"yes yes tail, 40 s", "yes yes tail, 40 s", "yes yes tail, 40 s", "yes yes tail, 40 s"}},
 	{"postgres-sync", {"no yes safe, 31 min 10 s", "no yes tail, -", "no yes tail, 31 min 10 s", "no yes tail, 31 min 10 s"}},
+	{"nomad", {"yes yes safe, 2 s", "no stale tail, -", "yes yes safe, 2 s", "no stale tail, -"}},
+	{"powerdns-database", {"yes yes safe, 0", "yes yes safe, 0", "yes yes safe, 0", "yes yes safe, 0"}},
 	{"powerdns-zones", {"no stale stale, 31 min", "no stale stale, 31 min", "no stale stale, 31 min", "no stale stale, 31 min"}},
 	{"powerdns", {"yes yes safe, 2 s", "yes yes safe, 2 s", "yes yes safe, 2 s", "yes yes safe, 2 s"}},
 	{"primary-backup", {"no no backup, 4 h 5 min", "no no backup, 4 h 5 min", "no no backup, 4 h 5 min", "no no backup, 4 h 5 min"}},
