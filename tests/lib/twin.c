@@ -1108,11 +1108,13 @@ static bool pools_stall(const struct twin *t, const struct service *sv)
 	if (!t->now || !sv->vital_shards || sv->sem.shard_outage != OUTAGE_STOPS_POOLS)
 		return false;
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		bool killed = false;
+		domain_id first = shard_places(w->m, g)[0];
+		bool silent = false;
 
 		ARRAY_EACH(at, shard_places(w->m, g), shard_size(w->m, g))
-			killed |= is_down(w->m, w->marks, *at, KILLED) && !is_down(w->m, w[-1].marks, *at, KILLED);
-		stall |= w->shards[g].outcome.writes == ANSWER_NO ? killed : w->shards[g].outcome.rto_parts != 0;
+			silent |= (is_down(w->m, w->marks, *at, KILLED) && !is_down(w->m, w[-1].marks, *at, KILLED))
+			          || (can_reach_each_other(w->m, w - 1, first, *at) && !can_reach_each_other(w->m, w, first, *at));
+		stall |= w->shards[g].outcome.writes == ANSWER_NO ? silent : w->shards[g].outcome.rto_parts != 0;
 	}
 	return stall;
 }

@@ -63,7 +63,7 @@ static const struct step_history stories[] = {
 	 .chapters = {{"kill a1", "yes yes safe, 0, 25 s"}, {"heal", "yes yes safe, 0, 0"}}},
 	{.name = "sqlserver-ag: one that was given up does not, and loses what came later" ALWAYS_ON, .yaml = AG(""),
 	 .chapters = {{"kill b1", "yes yes safe, 0, 10 s"}, {"kill a1", "no no stale, 10 s, 30 min 20 s"},
-	              {"heal b1", "no no stale, 10 s, 30 min 20 s"}, {"accept s", "yes yes stale, 10 s, 0"}}},
+	              {"heal b1", "no no stale, 10 s, 30 min 20 s"}, {"accept s", "yes yes stale, unbounded, 0"}}},
 	{.name = "sqlserver-ag: a required secondary stops the writes instead" ALWAYS_ON,
 	 .yaml = AG("required_synchronized_secondaries_to_commit: 1, "),
 	 .chapters = {{"kill b1", "no no safe, 0, 30 min 20 s"}, {"heal", "yes yes safe, 0, 0"}}},
