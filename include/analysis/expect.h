@@ -25,6 +25,7 @@ struct expected {
 struct worst_shards {
 	uint32_t first, n;
 	struct situation now; /* of the first */
+	uint32_t slowest;     /* the first if it has stopped, or else the one with the longest pause */
 };
 
 /* These are about the state after its last step, and take time for each shard of the service. */

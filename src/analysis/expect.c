@@ -72,12 +72,26 @@ static uint32_t rate_gravity(const struct state *s, uint32_t shard)
 	return gravity_of(&now);
 }
 
+static uint32_t find_slowest_shard(const struct state *s, uint32_t service, uint32_t worst)
+{
+	const struct service *sv = service_of(s, service);
+	uint32_t slowest = worst;
+
+	if (state_outcome(s, worst)->writes == ANSWER_NO)
+		return worst;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (state_outcome(s, shard)->rto > state_outcome(s, slowest)->rto)
+			slowest = shard;
+	return slowest;
+}
+
 struct worst_shards worst_shards_of(const struct state *s, uint32_t service)
 {
 	struct worst_rating worst = rate_shards(s, service, rate_gravity);
 
 	return (struct worst_shards){
-		.first = worst.first, .n = worst.n, .now = situation_of_shard(s, worst.first)};
+		.first = worst.first, .n = worst.n, .now = situation_of_shard(s, worst.first),
+		.slowest = find_slowest_shard(s, service, worst.first)};
 }
 
 /* ---- answers ---- */

@@ -146,20 +146,22 @@ static void add_running(struct strbuf *sb, const struct state *s, uint32_t servi
 }
 
 /* Adds " Writes paused for 90 s (detect 30 s + promote 60 s)." */
-static void add_outage_time(struct strbuf *sb, const struct model *m,
+static void add_outage_time(struct strbuf *sb, const struct state *s,
                             const struct worst_shards *worst)
 {
-	const struct outcome *o = &worst->now.outcome;
+	const struct model *m = engine_model(state_engine(s));
+	const struct outcome *o = state_outcome(s, worst->slowest);
 	CLEANUP(sb_release) struct strbuf parts = {0};
 
 	if (!o->rto || o->rto == DURATION_NONE || o->held)
 		return;
-	why_rto(&parts, m, worst->first, o);
+	why_rto(&parts, m, worst->slowest, o);
 	if (o->writes == ANSWER_NO)
 		sb_add(sb, " Recovery takes");
 	else
 		sb_add(sb, worst->now.is_stateless ? " Requests failed for" : " Writes paused for");
-	sb_add_phrase(sb, NULL, " {time %jd}", o->rto);
+	sb_add_phrase(sb, NULL, " %s{time %jd}", worst->slowest != worst->first ? "up to " : "",
+	              o->rto);
 	if (parts.len)
 		sb_addf(sb, " (%s)", sb_text(&parts));
 	sb_addc(sb, '.');
@@ -179,5 +181,5 @@ void sb_add_service_reason(struct strbuf *sb, const struct state *s, uint32_t se
 	else
 		sb_add_problem_note(sb, s, &worst->now, &(struct noted_shards){
 			.first = worst->first, .n = 1, .back = NO_PLACE});
-	add_outage_time(sb, m, worst);
+	add_outage_time(sb, s, worst);
 }

@@ -34,8 +34,8 @@ lesson:
     ask: join east
     questions: [data]
   - say: >-
-      Both lost data, but not the same amount. fenced-db lost the last second, which the standby hadn't
-      copied. unfenced-db throws away the whole hour of orders that the east has confirmed.
+      Both lost data, but fencing limits the loss. fenced-db lost what the east confirmed before its
+      lease ran out: seconds. unfenced-db throws away a whole hour of confirmed orders.
   - say: >-
       Other fences cut the power of the old primary (STONITH), or make the storage reject its outdated
       token. The rule is the same: first make sure that the old primary can't write, then promote.

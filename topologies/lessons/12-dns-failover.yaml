@@ -31,11 +31,13 @@ lesson:
   - say: >-
       Lowering the TTL during the outage doesn't help: the old one is already in the caches. And a TTL
       of zero still leaves the health check. Faster checks raise more false alarms.
-  - say: The US is back. Next week it needs maintenance, so we take it out of DNS an hour ahead.
+  - say: The US is back, and DNS hands out its address again.
     do: heal us
-  - say: When all caches have expired, we shut the US down. How long do users see errors now?
+  - say: >-
+      Next week, we shut the US down cleanly for maintenance. Nothing fails, and nobody touches DNS. How
+      long do users see errors now?
     ask: drain us
     questions: [rto]
   - say: >-
-      A planned move needs no detection, and its TTL can pass in advance. For an accident, add both
-      waits and compare them with your RTO. Anycast avoids the TTL, because the address stays the same.
+      Just as long: DNS can't tell maintenance from an accident. So take the region out of DNS first,
+      and wait one TTL before you stop it. For accidents, the sum of both waits must fit your RTO.

@@ -375,6 +375,17 @@ static void the_stage__says_of_how_many_shards(void **state)
 	release(&f);
 }
 
+static void the_stage__finds_the_pause_of_any_shard(void **state)
+{
+	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: [n1, n2, n3]\n"
+	                             "services: {kv: {shards: {a: [n1, n2, n3], b: [n2, n1, n3]}}}\n",
+	                             120, 24, true);
+
+	(void)state;
+	assert_shows(press(&f, ":kill n2<Enter>P"), "Writes paused for up to 2 s");
+	release(&f);
+}
+
 /* No true answer is marked wrong: a loss that is only possible counts neither way. */
 static void possible_loss__is_not_scored(void **state)
 {
@@ -643,6 +654,7 @@ int main(void)
 		cmocka_unit_test(the_foot__offers_answers_where_something_is_asked),
 		cmocka_unit_test(without_a_lesson__it_is_said),
 		cmocka_unit_test(possible_loss__is_not_scored),
+		cmocka_unit_test(the_stage__finds_the_pause_of_any_shard),
 		cmocka_unit_test(the_stage__says_of_how_many_shards),
 		cmocka_unit_test(the_stage__walks_the_timeline_and_goes_black),
 		cmocka_unit_test(a_lesson__shows_replicas_and_outcomes),

@@ -42,6 +42,17 @@ static bool leads_on(const struct grid *g, int x, int y)
 	return x + 2 < g->w && grid_at(g, x + 2, y)->cp == 0x203a;
 }
 
+/* Returns whether the ellipsis ends the prefix that the grid's columns leave out: "us-…  …east". */
+static bool ends_prefix(const struct grid *g, int x, int y)
+{
+	if (!x || grid_at(g, x - 1, y)->cp != '-')
+		return false;
+	for (int next = x + 2; next < g->w; next++)
+		if (grid_at(g, next, y)->cp == 0x2026 && grid_at(g, next - 1, y)->cp == ' ')
+			return true;
+	return false;
+}
+
 /* Prints each row with truncated text and returns their number. */
 static int count_cuts(struct fixture *f, const char *file, const char *keys)
 {
@@ -53,7 +64,8 @@ static int count_cuts(struct fixture *f, const char *file, const char *keys)
 		int cuts = 0;
 
 		for (int x = 0; x < f->grid.w; x++)
-			cuts += is_cut_off(&f->grid, x, y) && !leads_on(&f->grid, x, y);
+			cuts += is_cut_off(&f->grid, x, y) && !leads_on(&f->grid, x, y) &&
+			        !ends_prefix(&f->grid, x, y);
 		sb_add_row(&row, &f->grid, y);
 		if (cuts)
 			print_message("%s '%s':%s\n", file, keys, sb_text(&row));

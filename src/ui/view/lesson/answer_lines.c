@@ -139,9 +139,10 @@ void write_answer_table(const struct ui *ui, struct lines *ls, int width)
 
 /* ---- reasons ---- */
 
-static bool has_news(const struct quiz_row *row)
+static bool has_news(const struct ui *ui, const struct quiz_row *row)
 {
-	return gravity_of(&row->worst.now) != GRAVITY_NONE || row->worst.now.outcome.rto;
+	return gravity_of(&row->worst.now) != GRAVITY_NONE ||
+	       state_outcome(ui->state, row->worst.slowest)->rto;
 }
 
 void write_service_reasons(const struct ui *ui, struct lines *ls, int width, int most)
@@ -151,7 +152,7 @@ void write_service_reasons(const struct ui *ui, struct lines *ls, int width, int
 	VEC_EACH(row, &LESSON(ui)->rows) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		if (!has_news(row) || (int)(ls->all.len - start) > most)
+		if (!has_news(ui, row) || (int)(ls->all.len - start) > most)
 			continue;
 		sb_add_service_reason(&text, ui->state, row->service, &row->worst);
 		CLEANUP(free_pointer) char *name =
