@@ -220,7 +220,9 @@ static void wait_for_room(struct repair_work *w, size_t first, double bytes)
 	}
 }
 
-/* Returns whether the machines that are up can hold all copies as far apart as the system insists. */
+/*
+ * Returns whether the machines that are up can hold all copies as far apart as the system insists.
+ */
 static bool can_keep_apart(const struct repair_work *w, const member_list *members)
 {
 	const struct service *sv = &w->m->services[w->service];

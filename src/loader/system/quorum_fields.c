@@ -20,7 +20,9 @@ static struct scalar expand_field(const struct system_use *u, struct scalar s)
 
 /* ---- fields that can depend on the replicas of a shard, like quorums ---- */
 
-static const enum system_field fields_by_roles[] = {SYSTEM_FENCING, SYSTEM_FLUSH, SYSTEM_SWITCHOVER};
+static const enum system_field fields_by_roles[] = {
+	SYSTEM_FENCING, SYSTEM_FLUSH, SYSTEM_SWITCHOVER,
+};
 
 /* Returns the text of a field with parameters replaced if it depends on the replicas, or NULL. */
 static const char *text_by_roles(const struct system_use *u, struct scalar s)

@@ -169,7 +169,7 @@ struct system_premise {
 	struct text_array unless;
 	struct choice *otherwise; /* fields and parameters, and their values if it isn't as assumed */
 	uint32_t notherwise;
-	/* for a known gap of the model: its name, the actions that it concerns, and settings it needs */
+	/* for a known gap of the model: its name, the actions it concerns, and settings it needs */
 	struct scalar gap;
 	uint32_t verbs;
 	struct choice *conditions;
