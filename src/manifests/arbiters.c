@@ -46,15 +46,23 @@ struct pod_rules common_rules(struct arena *a, const struct pod_rules *own,
 	return rules;
 }
 
-bool survives_with_arbiter(struct manifests *m, const struct workload *w,
-                           const struct pod_rules *rules)
+struct placement_question question_with_arbiter(struct manifests *m, const struct workload *w,
+                                                const struct pod_rules *rules)
 {
 	struct placement_question q = question_of(m, w);
-	struct placement_answer answer;
 
 	q.rules = rules;
 	q.replicas += w->arbiter->result.replicas;
 	q.needs = q.replicas / 2 + 1;
+	return q;
+}
+
+bool survives_with_arbiter(struct manifests *m, const struct workload *w,
+                           const struct pod_rules *rules)
+{
+	const struct placement_question q = question_with_arbiter(m, w, rules);
+	struct placement_answer answer;
+
 	find_worst_placement(&q, w->required, &answer);
 	bool survives = !answer.fails[w->required];
 	free(answer.pods);

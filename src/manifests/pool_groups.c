@@ -102,16 +102,24 @@ static void add_pools(struct group_check *c)
 			c->worst = i;
 }
 
-static bool survives_like_one(const struct group_check *c, const struct pod_rules *rules)
+static struct placement_question question_like_one(const struct group_check *c,
+                                                   const struct pod_rules *rules)
 {
 	struct placement_question q = question_of(c->m, c->group->first);
-	struct placement_answer answer;
 
 	q.rules = rules;
 	q.replicas = c->group->replicas;
 	q.needs = c->group->needs;
 	q.volumes = VOLUME_ANYWHERE;
 	q.volumes_first = false;
+	return q;
+}
+
+static bool survives_like_one(const struct group_check *c, const struct pod_rules *rules)
+{
+	const struct placement_question q = question_like_one(c, rules);
+	struct placement_answer answer;
+
 	find_worst_placement(&q, c->level, &answer);
 	bool survives = !answer.fails[c->level] && !answer.pending;
 	free(answer.pods);
@@ -129,16 +137,23 @@ static bool all_have_same_nodes(const struct group_check *c)
 	return true;
 }
 
+/* The rules of a pool that count the pods of all pools. */
+static struct pod_rules rules_for_all(const struct group_check *c, const struct workload *w)
+{
+	struct pod_rules rules = w->rules;
+
+	for (const struct workload *other = c->group->first; other; other = other->next_pool)
+		if (other != w)
+			rules = common_rules(&c->m->arena, &rules, other);
+	return rules;
+}
+
 static bool has_rules_for_all(const struct group_check *c)
 {
 	if (c->group->pools > MOST_POOLS_COMPARED || !all_have_same_nodes(c))
 		return false;
 	for (const struct workload *w = c->group->first; w; w = w->next_pool) {
-		/* The rules of a pool that count the pods of all pools. */
-		struct pod_rules rules = w->rules;
-		for (const struct workload *other = c->group->first; other; other = other->next_pool)
-			if (other != w)
-				rules = common_rules(&c->m->arena, &rules, other);
+		const struct pod_rules rules = rules_for_all(c, w);
 
 		if (!survives_like_one(c, &rules))
 			return false;
@@ -257,6 +272,20 @@ static void report_group(struct group_check *c)
 		diag_hint(c->m->files.at[last->result.file].diags, d, "%s", advice);
 }
 
+/* For pools that their own rules don't keep apart. */
+static void check_common_rules(struct group_check *c)
+{
+	if (!has_rules_for_all(c)) {
+		report_group(c);
+		return;
+	}
+	const struct pod_rules rules = rules_for_all(c, c->group->first);
+	const struct placement_question q = question_like_one(c, &rules);
+
+	if (c->level == FAILURE_OF_ZONE)
+		report_common_gathering(c->m, c->group->first, c->group->name, &q);
+}
+
 /* The strictest level that is set for any pool, or else the usual one. */
 static enum failure_level find_group_level(const struct manifests *m,
                                            const struct pool_group *group)
@@ -301,8 +330,8 @@ void check_pool_groups(struct manifests *m)
 		if (c.level == FAILURE_OF_NOTHING)
 			continue;
 		add_pools(&c);
-		if (w->group->replicas - c.pods[c.worst] < w->group->needs && !has_rules_for_all(&c))
-			report_group(&c);
+		if (w->group->replicas - c.pods[c.worst] < w->group->needs)
+			check_common_rules(&c);
 		free(c.pods);
 	}
 }

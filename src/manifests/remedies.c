@@ -193,11 +193,21 @@ static const char *warning_about_disks(struct manifests *m, const struct workloa
 	                    name_of_level(level));
 }
 
+/* Whether its pods may be a quorum although the image doesn't show that. */
+static bool may_vote_unseen(const struct workload *w)
+{
+	return !w->system_is_set && !strcmp(w->result.kind, "StatefulSet") &&
+	       (!w->result.system || !strcmp(w->result.system, "mysql-group-replication"));
+}
+
 const char *promise_text(struct manifests *m, const struct workload *w, uint32_t replicas,
                          enum failure_level level)
 {
 	const char *disks = warning_about_disks(m, w, level), *domain = name_of_level(level);
 
+	if (may_vote_unseen(w))
+		return arena_printf(&m->arena, "; any %s may then fail, if one pod is enough for it%s", domain,
+		                    disks);
 	if (needs_only_pods(w, replicas, level))
 		return arena_printf(&m->arena, "; any %s may then fail%s", domain, disks);
 	return arena_printf(&m->arena, "; that spreads the pods, but %s must also keep the copies of its "

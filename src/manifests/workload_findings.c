@@ -205,27 +205,56 @@ static void report_failure(struct manifests *m, const struct workload *w)
 /* ---- a whole zone leaves ---- */
 
 /* With nodeTaintsPolicy: Honor, it is enough to cordon the zone, as an upgrade may do. */
-static void report_gathering(struct manifests *m, const struct workload *w)
+static void add_gathering(struct manifests *m, const struct workload *w, const char *name,
+                          const struct domain_rule *s, const char *remedy)
 {
-	const struct placement_question q = question_of(m, w);
-	const struct domain_rule *s = find_constraint(w);
-
-	if (w->required != FAILURE_OF_ZONE || w->result.needs < 2 || w->is_ceph_pool ||
-	    w->volumes != VOLUME_ANYWHERE || !gathers_without_zone(&q))
-		return;
 	bool is_cordoned = s && s->honors_taints;
 	bool may_have_disks = w->claims || !w->labels_are_known;
-	const char *remedy = prevent_gathering(m, w);
 	struct diag *d = add_manifest_finding(
 		m, w, "FL609", is_cordoned && !may_have_disks ? SEVERITY_WARNING : SEVERITY_NOTE,
 		s ? s->pos : w->pos,
 		"if all nodes of a zone are %s, pods of '%s' move to the other zones and stay there%s; one more "
-		"zone failure then stops it", is_cordoned ? "drained or deleted" : "deleted", w->result.name,
+		"zone failure then stops it", is_cordoned ? "drained or deleted" : "deleted", name,
 		may_have_disks ? ", unless their disks hold them back" : "");
 
 	diag_identity(m->files.at[w->result.file].diags, d, "pods of '%s' gather while a zone is gone",
-	              w->result.name);
+	              name);
 	set_advice(m, w, d, remedy);
+}
+
+static bool may_gather(const struct placement_question *q)
+{
+	return q->needs > 1 && q->volumes == VOLUME_ANYWHERE && gathers_without_zone(q);
+}
+
+void report_common_gathering(struct manifests *m, const struct workload *w, const char *name,
+                             const struct placement_question *q)
+{
+	const struct domain_rule *s = q->rules->domain_rules;
+
+	while (s && !(s->kind == RULE_SPREAD && s->required && is_zone_key(s->key)))
+		s = s->next;
+	if (!s || !may_gather(q))
+		return;
+	add_gathering(m, w, name, s,
+	              arena_printf(&m->arena, "set minDomains: %u here, and for its other members",
+	                           choose_min_domains(m, q->rules, q->replicas, FAILURE_OF_ZONE)));
+}
+
+static void report_gathering(struct manifests *m, const struct workload *w)
+{
+	struct placement_question q = question_of(m, w);
+
+	if (w->required != FAILURE_OF_ZONE || w->is_ceph_pool)
+		return;
+	if (may_gather(&q)) {
+		add_gathering(m, w, w->result.name, find_constraint(w), prevent_gathering(m, w));
+	} else if (w->arbiter) {
+		const struct pod_rules rules = common_rules(&m->arena, &w->rules, w->arbiter);
+
+		q = question_with_arbiter(m, w, &rules);
+		report_common_gathering(m, w, w->result.name, &q);
+	}
 }
 
 /* ---- other findings ---- */

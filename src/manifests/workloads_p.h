@@ -407,6 +407,12 @@ void set_advice(struct manifests *m, const struct workload *w, struct diag *d, c
 /* " (max-replicas = 1)": the setting that decides how many pods it needs. */
 const char *reason_of_need(struct arena *a, const struct workload *w);
 enum severity failure_severity(const struct manifests *m, const struct workload *w);
+/*
+ * Reports pods of several workloads that gather while a zone is gone. `q` is about all of them,
+ * with the rules of `w`.
+ */
+void report_common_gathering(struct manifests *m, const struct workload *w, const char *name,
+                             const struct placement_question *q);
 void report_workload(struct manifests *m, struct workload *w);
 
 /* ---- room_findings.c ---- */
@@ -547,6 +553,9 @@ struct pod_rules common_rules(struct arena *a, const struct pod_rules *own,
 void find_arbiters(struct manifests *m);
 /* A selector for the pods of a workload and of its arbiter. Empty if they share no label. */
 struct selector selector_with_arbiter(struct arena *a, const struct workload *w);
+/* Asks about the pods of a workload and of its arbiter, with these rules. */
+struct placement_question question_with_arbiter(struct manifests *m, const struct workload *w,
+                                                const struct pod_rules *rules);
 /* Whether it survives with its arbiter if these rules are about the pods of both. */
 bool survives_with_arbiter(struct manifests *m, const struct workload *w,
                            const struct pod_rules *rules);

@@ -31,7 +31,7 @@
 
 struct checked { struct source nodes, source; struct diag_list diags; struct cluster *cluster; struct manifests *m; };
 
-/* Nearly every quorum here lacks a budget and minDomains. tests/truth has cases for these notes. */
+/* Nearly every quorum here lacks a budget and minDomains. tests/answers has cases for these notes. */
 static void drop_usual_notes(struct diag_list *diags)
 {
 	DIAG_REMOVE(d, diags, d->severity == SEVERITY_NOTE &&
@@ -1211,6 +1211,27 @@ static void room__counts_pods_without_a_workload(void **state)
 	}
 }
 
+static bool is_interrupted(void)
+{
+	return true;
+}
+
+/* For exports, the search for room is the only work that is counted. */
+static void room__stops_with_the_work_limit(void **state)
+{
+	(void)state;
+	static const char text[] = ZONE_NODE("a") ZONE_NODE("b") POD("p", "web", OWNER("ReplicaSet", "web"), "nodeName: a");
+	struct work_limit limit = {.interrupted = is_interrupted, .units = WORK_UNITS - 1};
+	struct checked c = {.m = manifests_new(NULL, &(struct manifest_options){.running = true, .work_limit = &limit})};
+
+	source_from_text(&c.source, "cluster.yaml", text, strlen(text));
+	assert_true(manifests_add(c.m, &c.source, &c.diags));
+	manifests_check(c.m);
+	assert_true(work_ended(&limit));
+	assert_null(manifests_room(c.m, 0));
+	end_check(&c);
+}
+
 static void programs__show_the_system(void **state)
 {
 	(void)state;
@@ -1310,6 +1331,7 @@ int main(void)
 		cmocka_unit_test(rules__count_pods_of_other_workloads),
 		cmocka_unit_test(unknown_resources__are_named),
 		cmocka_unit_test(strictest_container__decides),
+		cmocka_unit_test(room__stops_with_the_work_limit),
 		cmocka_unit_test(programs__show_the_system),
 		cmocka_unit_test(jetstream__needs_a_majority),
 		cmocka_unit_test(failures_of_deployments__are_warnings),
