@@ -43,7 +43,7 @@ class Known:
     def text(self) -> str:
         """What `faultline systems` shows."""
         if self.warns:
-            return f'Optimistic, with a warning: {self.reason}'
+            return f'Optimistic: {self.reason} faultline warns of this.'
         return f'Optimistic: {self.reason} {self.remains}' if self.remains else self.reason
 
 

@@ -8,6 +8,7 @@ from typing import Any
 import judge
 from cluster import Cluster
 from play import Player
+from report import Known
 
 
 class OnlyRefuses(Cluster):
@@ -63,6 +64,18 @@ class Directions(unittest.TestCase):
             (self.SOME, {'data': 'recent', 'rpo_s': 300}), ({}, {'data': 'recent', 'rpo_s': None})]
         for real, said in cases:
             self.assertEqual(self.optimistic(real, said), [False], (real, said))
+
+    def test_an_optimistic_difference_needs_more_than_a_reason(self) -> None:
+        def explains(writes: bool, said: str, **more: Any) -> bool:
+            result = {**self.REAL, 'writes': writes, 'system': 'etcd', 'sign': '',
+                      'actions': 'kill n1', 'forecast': {**self.SAID, 'writes': said}}
+            known = Known('etcd', 'writes', 'A reason.', ['kill n1'], **more)
+            return known.explains(result, 'writes')
+
+        self.assertTrue(explains(True, 'no'))
+        self.assertFalse(explains(False, 'yes'))
+        self.assertTrue(explains(False, 'yes', remains='It is a race.'))
+        self.assertTrue(explains(False, 'yes', warns='can do worse'))
 
 
 if __name__ == '__main__':

@@ -288,7 +288,7 @@ def part_comparisons() -> Iterator[str]:
         total = [before + count for before, count in zip(total, counts)]
         rows.append("| %s | %s | %s |" % (code(system), product, " | ".join(map(str, counts))))
         for line in (known or "").splitlines():
-            if line[6:].startswith("Optimistic"):
+            if line[6:].startswith("Optimistic: "):
                 differences.setdefault(line[6:].removeprefix("Optimistic: "), []).append(code(system))
     if not rows:
         yield "No system has been compared yet."
