@@ -245,6 +245,8 @@ static void begin_random_cluster(struct analysed *f, struct rng *r)
 	        nodes - 1);
 	sb_addf(&yaml, "  small: {system: etcd, replicas: [n%u, n%u, n%u]}\n", rng_below(r, 10),
 	        10 + rng_below(r, 10), 20 + rng_below(r, 10));
+	sb_addf(&yaml, "  user: {system: kafka, needs: {small: freeze, large: pass}, "
+	               "replicas: [n%u, n%u]}\n", rng_below(r, 10), 10 + rng_below(r, 10));
 	analysed_healthy(f, sb_text(&yaml));
 }
 
@@ -263,6 +265,20 @@ static bool same_worst(const struct worst_target *a, const struct worst_target *
 		if (memcmp(a->sets[i].domains, b->sets[i].domains, size * sizeof(place_id)))
 			return false;
 	return a->nsets == b->nsets;
+}
+
+static bool same_write_outages(struct analysis *a, struct analysis *b, uint8_t level)
+{
+	struct write_outages x = {0}, y = {0};
+	bool same = true;
+
+	add_write_outages(a, level, &x);
+	add_write_outages(b, level, &y);
+	for (uint32_t service = 0; service < a->model->nservices; service++)
+		same &= x.of[service].place == y.of[service].place &&
+		        x.of[service].delta.pause.length == y.of[service].delta.pause.length;
+	free_all(x.of, y.of);
+	return same;
 }
 
 /* An analysis of a state, even the healthy one, takes no two machines of a cluster for equivalent. */
@@ -291,6 +307,8 @@ static void equivalent_machines__have_the_results_of_each_one(void **state)
 		for (enum target t = 0; t < TARGETS; t++)
 			if (!same_worst(&fast_worst.of[t], &slow_worst.of[t], 2))
 				analysed_fail(&f, seed, "the worst pairs differ");
+		if (!same_write_outages(f.analysis, each, q.level))
+			analysed_fail(&f, seed, "the longest pauses differ");
 		worst_release(&fast_worst);
 		worst_release(&slow_worst);
 		batches_release(&fast);
