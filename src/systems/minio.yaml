@@ -27,7 +27,7 @@ notes:
   - Each object is in one erasure set. The failure tolerance applies to each set. If a set fails, its share of all objects is unavailable.
   - "A server that returns doesn't get the objects that it missed, although mc admin info shows its drives as online. Run mc admin heal -r before you restart the next one. A replaced drive is filled automatically."
   - "Pools aren't independent. The first pool has all locks, so nothing can be read or written while it is down. While a later pool is down, no write works. Name the shards pool-0-set-0, pool-0-set-1 and so on: a shard without 'set' in its name counts as a pool."
-  - A server that goes silent stalls requests for about 30 s. If only its process ends, nothing stalls.
+  - A server that goes silent stalls requests for 10 to 30 s. If only its process ends, nothing stalls.
   - "A deployment is ready only if every set has its quorum. Otherwise, the cluster health check returns 503, and a load balancer removes the whole deployment. To model this, set needs: {sets: {mode: pass, of: all}} in the service that uses it."
   - If parity equals data (EC:8 of 16), writes need data + 1 drives. EC:0 needs every drive.
   - The number of drives and nodes determines the size of the sets. For example, 48 drives on 3 nodes form sets of 12 with at most EC:6, and each node has 4 drives of every set.
@@ -62,7 +62,7 @@ ack: insync                       # a shard on every drive that is online
 rebuild: $(($data + $drives_in_set - 1) / $drives_in_set)
 copies_apart: sets
 leader: none
-detect: 30s                       # a ping every 10 s, given up after 20 s (internal/grid/connection.go)
+detect: 25s                       # 10 to 30 s: a ping every 10 s, given up after 20 s (internal/grid/connection.go)
 returns_without: writes           # cmd/mrf.go tries once, and the scanner heals 1 object in 1024 per cycle
 return_command: mc admin heal -r ALIAS
 shard_outage: pools               # cmd/erasure-server-pool.go (NewNSLock, getPoolInfoExistingWithOpts)

@@ -31,5 +31,5 @@ flush: $fsync
 copies_apart: $placement
 new_writes: elsewhere
 detect: 90s                       # until the master assigns no more writes to a silent server
-coordinator: members              # volume.fix.replication asks the master
+coordinator: both                 # a volume server that starts waits for a master, and volume.fix.replication asks one
 repair: none

@@ -244,7 +244,8 @@ no("consul-voter-left", "c3 has left, and still has its vote", CONSUL, RAFT, Rep
 no("consul-no-leader", "only -stale shows that c3 still votes", "can drain c1 --connect consul",
    Reply("consul", "-stale", PEERS.replace("leader  ", "follower")),
    Reply("consul", "list-peers", "", "Error getting peers: 500 (No cluster leader)\n", 1),
-   Reply("consul", "members", consul_members("alive", "failed", "left")), text=["c2 and c3", "list-peers -stale"], statuses=(1,))
+   Reply("consul", "members", consul_members("alive", "failed", "left")),
+   text=["c2 and c3", "list-peers -stale"], statuses=(1,))
 no("consul-voter-unlisted", "nothing says that c3 is up", CONSUL, RAFT, Reply("consul", "members", consul_members("alive", "alive")))
 
 # ---- CockroachDB ----

@@ -1,5 +1,6 @@
 """What every system has in common. A file in systems/ has a subclass of Cluster for each kind of cluster."""
 import importlib
+import os
 import shutil
 import time
 from collections.abc import Callable
@@ -46,6 +47,7 @@ class Cluster:
     parallel = 4                # clusters that two processors can run at once
     memory = 0.2                # what a cluster needs, in GB
     timeout = 1.0               # seconds after which a client gives up a request
+    patience = 0.0              # seconds that reads may take longer than three such requests
     quiet = 2.0                 # seconds of working writes after which a step is over
     longest = 10.0              # seconds without any write after which writes have stopped for good
     every = 0.2                 # seconds between two writes of a client
@@ -55,6 +57,7 @@ class Cluster:
     starting = 0.0              # seconds that a member needs to start, which the program doesn't know
     settling = 60.0             # seconds after which a step ends although members haven't caught up
     boot = 60.0                 # seconds until a new cluster accepts writes
+    needs_repair = False        # whether a member that returns lacks something until `repair`
     # How operators read it, for connect.py.
     export = ''                 # its name in `faultline import --how`; without one, it can't be read
     example = ''                # the scenario file whose cluster is read
@@ -111,6 +114,10 @@ class Cluster:
     def clients(self, shard: str) -> list[str]:
         """The members that get a client. With one at each, pauses don't depend on how clients find the others."""
         return list(self.placement.roles[shard])
+
+    def to_read(self, shard: str, keys: list[str]) -> list[str]:
+        """The acknowledged keys that 'read' must return after this step, oldest first."""
+        return keys
 
     def prepare(self) -> None:
         """Creates what clients need, once the members run. Called again until it raises nothing."""
@@ -195,6 +202,25 @@ class Cluster:
 
     def address(self, member: str) -> str:
         return self.machines[member].address
+
+    def own_service(self) -> dict[str, Any]:
+        """The first service that this cluster plays, as it is written in the placement file."""
+        return next(service for service in self.placement.services.values()
+                    if service.get('system') in self.systems)
+
+    def add_machine(self, name: str) -> Machine:
+        """A machine that the placement lacks, and that never fails. There can be one."""
+        return Machine(name, 251, os.path.dirname(next(iter(self.machines.values())).log))
+
+    def run_on_a_member(self, directory: str, program: str) -> None:
+        """Writes a tool that runs a program on the first member that is up, as with ssh."""
+        path = f'{directory}/{os.path.basename(program)}'
+        with open(path, 'w') as file:
+            file.write(f'#!/bin/sh\nfor member in {" ".join(self.machines)}; do\n'
+                       f'  [ -z "$(ip netns pids $member)" ] ||\n'
+                       f'    exec nsenter --net=/run/netns/$member {program} "$@"\n'
+                       f'done\nexit 1\n')
+        os.chmod(path, 0o755)
 
     def wipe(self, member: str) -> None:
         disk = self.machines[member].disk

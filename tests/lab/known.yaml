@@ -2,7 +2,8 @@
 #
 # system: built-in systems, separated by spaces
 # actions: exact steps, each with those before it
-# sign: what the cluster itself found in the step. Each entry has exact steps, a sign, or both
+# sign: what the cluster itself found in the step
+# pause_below: the pause was shorter than so many seconds. Each entry has one of these three or more
 # differs: writes, reads, data, pause, leader and refused, separated by spaces
 #
 # An entry only excuses pessimistic differences. If the cluster did worse than forecast, fix the
@@ -31,6 +32,21 @@
     If only the link between two hosts fails, the monitors mark no OSD as down, and some placement
     groups stop until up to a minute after the link is back.
   warns: monitors mark unreachable OSDs as down
+- system: consul
+  sign: deposed
+  differs: pause
+  reason: &deposed >-
+    Before Consul 1.20, a server that returns after a partition or after its removal can depose the
+    leader, which pauses writes for up to 10 s. Set `version` to get the warning.
+  warns: can depose the leader
+- system: consul
+  actions:
+    - isolate c1 then join c1
+    - drain c3 then drain c2 then heal
+    - drain c3 then kill c1 c2 c4 then kill c5 and heal c1 c2 c3 c4 then heal c5
+  differs: pause
+  reason: *deposed
+  warns: can depose the leader
 
 # ---- optimistic ----
 
@@ -218,6 +234,26 @@
     After a partition in which no side had a majority, the servers can need more than a minute to
     find each other.
   remains: It depends on how long the partition lasted.
+- system: minio
+  actions: [kill m4, kill m1 then heal m1 then repair then drain m1]
+  differs: pause
+  reason: >-
+    If a server has more drives than there is parity, writes can stall for up to 70 s when it stops,
+    even after a clean shutdown.
+  remains: The answer already says that reads stop.
+- system: minio
+  actions: [drain m2 m5 m6]
+  differs: pause
+  reason: >-
+    When clean shutdowns take a pool below its write quorum, writes to the other pools can stall for
+    up to 40 s.
+  remains: The answer already says that this pool's writes stop.
+- system: vault
+  actions: [drain v1 then heal v1 then repair then drain v2]
+  differs: pause
+  reason: >-
+    An active node occasionally shuts down without handing over, so writes pause for an election.
+  remains: It can't be predicted; `vault operator step-down` before the shutdown avoids it.
 
 # ---- pessimistic ----
 
@@ -396,3 +432,33 @@
     - isolate n1 then kill n2 then join n1 then heal n2
   differs: data
   reason: *upper_bound
+- system: minio
+  pause_below: 12.5
+  differs: pause
+  reason: >-
+    MinIO can give up a silent server after only 10 s, and hardly waits for one that fails while
+    others start. faultline forecasts 25 s.
+- system: minio
+  actions: [kill m3 m4 then replace m3 m4]
+  differs: writes reads
+  reason: >-
+    After half of the drives are replaced and the objects are lost, MinIO accepts new ones
+    automatically. faultline waits for `accept`.
+- system: minio
+  actions: [kill m6 then kill m5]
+  differs: writes
+  reason: >-
+    While a later pool has exactly half of its drives, the other pools still accept writes, even if
+    its own objects are unreadable. faultline stops all writes.
+- system: seaweedfs
+  pause_below: 45
+  differs: pause
+  reason: >-
+    Writes don't wait for a failed volume server that has no writable volume, or that a restarted
+    master never knew. faultline can forecast 90 s.
+- system: vault
+  pause_below: 5
+  differs: pause
+  reason: >-
+    A server that kept running can win an election as soon as a second one is unsealed. faultline
+    forecasts 10 s, because servers that have just started wait longer.

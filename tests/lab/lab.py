@@ -5,7 +5,7 @@
     lab.py [--yes] [--current] play FILE [SCENARIO | ACTIONS...]
     lab.py [--yes] [--current] [--save] connect [SYSTEM...]
 
-docs/dev/lab.md describes it.
+docs/dev/lab.md describes it. With --current, the `version` in scenario files is ignored.
 """
 import argparse
 import json
@@ -163,9 +163,10 @@ def find(names: list[str]) -> dict[str, type[Cluster]]:
     for name in names:
         if name.replace('_', '-') not in known:
             sys.exit(f'The lab has no system "{name}". It has: {", ".join(sorted(known))}.')
-    if not names:
-        for name in [name for name, cluster in found.items() if packages.lacks_micromamba(cluster)]:
-            print(f'{found.pop(name).product} is left out: it needs micromamba in PATH')
+    lacking = [name for name, cluster in found.items() if packages.lacks_micromamba(cluster)]
+    if lacking and not names:
+        products = sorted({found.pop(name).product for name in lacking})
+        print(f'Left out: {", ".join(products)}. {packages.GET_MICROMAMBA}')
     return found
 
 

@@ -18,6 +18,9 @@ MODULES = f'{ROOT}/build/packages/python'
 PROGRAMS = f'{ROOT}/build/packages/programs'
 CONDA = f'{ROOT}/build/packages/conda'
 SCRIPTS = f'{ROOT}/build/packages/scripts'
+GET_MICROMAMBA = ('Packages of conda-forge need micromamba, a single program. Get it from '
+                  'https://mamba.readthedocs.io, and put it into the PATH of root, such as into '
+                  '/usr/local/bin.')
 POM = """\
 <project><modelVersion>4.0.0</modelVersion><groupId>lab</groupId><artifactId>lab</artifactId><version>1</version>
 <packaging>pom</packaging><dependencies>{}</dependencies></project>
@@ -124,7 +127,12 @@ def build_programs(wanted: dict[str, str]) -> None:
 
 
 def install_conda(wanted: list[str]) -> None:
-    """Lets micromamba install packages (CHANNEL::NAME==VERSION) into a directory."""
+    """Lets micromamba install packages (CHANNEL::NAME==VERSION) into a directory.
+
+    Those of other clusters stay.
+    """
+    by_name = {package.split('==')[0]: package for package in [*installed_in(CONDA), *wanted]}
+    wanted = sorted(by_name.values())
     shutil.rmtree(CONDA, ignore_errors=True)
     if subprocess.run(['micromamba', 'create', '-q', '-y', '-p', CONDA, '--override-channels', '-c', 'conda-forge', *wanted],
                       stdout=subprocess.DEVNULL).returncode:
@@ -143,7 +151,7 @@ def install_scripts(wanted: list[str]) -> None:
 
 def lacks_micromamba(cluster: type[Cluster]) -> bool:
     """Whether the packages of a cluster are missing, and can't be installed."""
-    return bool(cluster.conda) and installed_in(CONDA) != cluster.conda and not shutil.which('micromamba')
+    return not set(cluster.conda) <= set(installed_in(CONDA)) and not shutil.which('micromamba')
 
 
 def install(clusters: Iterable[type[Cluster]], yes: bool) -> None:
@@ -155,13 +163,14 @@ def install(clusters: Iterable[type[Cluster]], yes: bool) -> None:
     modules = [] if installed_in(MODULES) == modules else modules
     programs = {name: module for cluster in clusters for name, module in cluster.programs.items()
                 if module not in installed_in(PROGRAMS)}
-    conda, scripts = ([] if installed_in(directory) == wanted else wanted for directory, wanted in (
-        (CONDA, [name for cluster in clusters for name in cluster.conda]),
-        (SCRIPTS, [name for cluster in clusters for name in cluster.scripts])))
+    conda = sorted({name for cluster in clusters for name in cluster.conda
+                    if name not in installed_in(CONDA)})
+    scripts = [name for cluster in clusters for name in cluster.scripts]
+    scripts = [] if installed_in(SCRIPTS) == scripts else scripts
     if not any([missing, jars, modules, programs, conda, scripts]):
         return
-    if lacking := [cluster.product for cluster in clusters if lacks_micromamba(cluster)]:
-        sys.exit(f'{", ".join(lacking)} needs micromamba in PATH, which installs it from conda-forge: https://mamba.readthedocs.io')
+    if lacking := {cluster.product for cluster in clusters if lacks_micromamba(cluster)}:
+        sys.exit(f'The lab can\'t install {", ".join(sorted(lacking))}. {GET_MICROMAMBA}')
     if missing:
         print('The lab needs these Debian packages. No service is started:\n  ' + ' '.join(missing))
     if others := [*sum(jars.values(), []), *modules, *programs.values(), *conda, *scripts]:

@@ -1,4 +1,17 @@
-"""A placement file, as the program reads it, and the program's forecasts."""
+"""A placement file, as the program reads it, and the program's forecasts.
+
+The lab has some keys of its own, at the top of a file:
+
+    x-record: 1       keeps what the tools of Cassandra, Kafka and OpenSearch print after each step
+    x-throttle: 1     `cut` leaves a link that is too slow for the writes, so a member falls behind
+                      but stays up. The file gets no random scenarios
+    x-power-loss: 1   a killed machine loses what isn't on its disk yet, except with `slow`
+    x-placement-groups: 16, x-megabytes: 24
+                      the placement groups of each Ceph pool (default: 8), and the data in each
+    x-hint-window, x-traces, x-conditional: see systems/cassandra.py
+
+The files assumed-settings-*.yaml each have one harmful setting that answers assume to be absent.
+"""
 import json
 import subprocess
 from collections.abc import Collection

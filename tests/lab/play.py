@@ -269,8 +269,9 @@ class Player:
         writes = self.steady(clients, began)
         pause = clients.pause(began)
         times = {w.key: w.acknowledged for w in clients.acknowledged(0)}
-        keys, error = clients.read(set(times), 3 * cluster.timeout + 2)
-        missing = sorted(set(times) - keys, key=lambda key: times[key]) if keys is not None else []
+        wanted = set(cluster.to_read(shard, list(times)))
+        keys, error = clients.read(wanted, 3 * cluster.timeout + 2 + cluster.patience)
+        missing = sorted(wanted - keys, key=lambda key: times[key]) if keys is not None else []
         known = self.known_lost.setdefault(shard, set())
         self.missing[shard] = set(missing)
         return Result(
@@ -283,7 +284,7 @@ class Player:
             # A shard that waited for members also waits until they run, and so does one that lost others in the same step.
             starting=(cluster.time_to_start(self.machines_of(shard))
                       if shard in self.stopped | self.all_restarted or self.restarted and self.killed else 0.0),
-            busy=0.0, forecast={}, error='' if writes else clients.error or error)
+            busy=0.0, forecast={}, error=error if writes else clients.error or error)
 
     def time_of_write(self, clients: list[Clients], shard: str) -> float | None:
         """How many ms a write takes while no other client writes."""

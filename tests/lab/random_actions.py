@@ -1,13 +1,27 @@
 """Makes random sequences of failures that are possible on a cluster."""
 import random
 
+import systems
 from placement import Placement
 
 
 def make(placement: Placement, count: int, seed: str) -> list[str]:
     """Actions in the words of `faultline whatif`. The same seed gives the same ones."""
     chance = random.Random(seed)
-    return [' then '.join(sequence(placement.members, chance)) for _ in range(count)]
+    made = [sequence(placement.members, chance) for _ in range(count)]
+    if systems.cluster_for(placement).needs_repair:
+        made = [with_repairs(steps, chance) for steps in made]
+    return [' then '.join(steps) for steps in made]
+
+
+def with_repairs(steps: list[str], chance: random.Random) -> list[str]:
+    """The steps with an operator who runs `repair` after about half of the returns."""
+    result = []
+    for step in steps:
+        result.append(step)
+        if ('heal ' in step or 'join ' in step) and chance.random() < 0.5:
+            result.append('repair')
+    return result
 
 
 def sequence(members: list[str], chance: random.Random) -> list[str]:

@@ -40,7 +40,7 @@ def one_less(content: dict[str, Any]) -> dict[str, Any]:
     content = copy.deepcopy(content)
     for service in content['services'].values():
         members = next(iter(service['shards'].values())) if 'shards' in service else service['replicas']
-        if service['system'] in ('kafka', 'kafka-acks1'):
+        if service.get('system') in ('kafka', 'kafka-acks1'):
             service['min_insync'] = max(1, service.get('min_insync', 1) - 1)
         else:
             service['write'] = service['read'] = max(1, len(members) // 2)
@@ -111,20 +111,20 @@ def recorded(directory: str, suffix: str, prefixes: list[str]) -> Iterator[tuple
 
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description='Judges recorded results of real clusters again.')
-    parser.add_argument('program', type=os.path.abspath)
+    parser.add_argument('program')
     parser.add_argument('--table', action='store_true', help='print the steps of each system')
     parser.add_argument('--optimistic', action='store_true',
                         help='list the steps in which a cluster did worse than the program says')
     part = parser.add_mutually_exclusive_group()
     part.add_argument('--save', action='store_true', help='save the result for `faultline systems`')
     part.add_argument('--only', nargs='+', metavar='PREFIX',
-                      help='judge only the files whose names begin like this, and no wrong programs')
+                      help='judge only the files with such names, and no wrong programs')
     return parser.parse_args()
 
 
 def main() -> None:
     options = parse_options()
-    program, prefixes = options.program, options.only or ['']
+    program, prefixes = os.path.abspath(options.program), options.only or ['']
     report = Report()
     wrong = {name: Judged(name) for name in (*WRONG, LESS)}
     steps = 0

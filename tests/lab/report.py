@@ -26,15 +26,18 @@ class Known:
     reason: str
     actions: list[str] = field(default_factory=list)
     sign: str = ''
+    pause_below: float = 0.0    # seconds, for pauses that were shorter than forecast
     warns: str = ''     # for an optimistic one: text of the program's warning
     remains: str = ''   # or why there is neither a fix nor a warning
 
     def __post_init__(self) -> None:
-        if not self.actions and not self.sign:
+        if not self.actions and not self.sign and not self.pause_below:
             raise ValueError(f'known.yaml: this excuses every step of {self.system}: {self.reason}')
 
     def explains(self, result: dict[str, Any], kind: str) -> bool:
         if is_optimistic(kind, result, result['forecast']) and not (self.warns or self.remains):
+            return False
+        if self.pause_below and (kind != 'pause' or result['pause'] >= self.pause_below):
             return False
         return (result['system'] in self.system.split() and kind in self.differs.split()
                 and self.sign in ('', result['sign'])
@@ -63,7 +66,7 @@ class Row:
     pessimistic: int = 0    # the other steps that differ
     unexplained: int = 0    # those of both without a known reason
 
-    def counts(self) -> dict[str, int]:
+    def counts(self) -> dict[str, Any]:
         """The numbers that `faultline systems` gets."""
         return {'scenarios': self.scenarios, 'steps': self.steps, 'agree': self.agree,
                 'optimistic': self.optimistic, 'pessimistic': self.pessimistic}
@@ -156,7 +159,8 @@ class Report:
                     row.products.append(product)
                 row.scenarios += system not in seen
                 seen.add(system)
-                self.count_step(name, row, [result for result in step if result['system'] == system])
+                results = [result for result in step if result['system'] == system]
+                self.count_step(name, row, results)
 
     def count_step(self, name: str, row: Row, results: list[dict[str, Any]]) -> None:
         """Counts the shards of one system after a step."""

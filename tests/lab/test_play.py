@@ -77,6 +77,12 @@ class Directions(unittest.TestCase):
         self.assertTrue(explains(False, 'yes', remains='It is a race.'))
         self.assertTrue(explains(False, 'yes', warns='can do worse'))
 
+    def test_a_bound_explains_only_pessimistic_pauses(self) -> None:
+        known = Known('minio', 'pause', 'noticed early', pause_below=12)
+        for pause, said, explained in (10, 25, True), (13, 90, False), (10, 0, False):
+            result = {'system': 'minio', 'sign': '', 'pause': pause, 'forecast': {'rto_s': said}}
+            self.assertEqual(known.explains(result, 'pause'), explained, (pause, said))
+
 
 if __name__ == '__main__':
     unittest.main()

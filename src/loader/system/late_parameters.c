@@ -17,7 +17,7 @@ static const struct { const char *system, *name; } late_parameters[] = {
 	{"ceph-ec", "m"}, {"ceph-ec", "out_interval"}, {"ceph-ec", "reporters"},
 	{"ceph-stretch", "out_interval"},
 	{"cockroachdb", "time_until_store_dead"},
-	{"consul", "leader_leaves"}, {"consul", "leaves"},
+	{"consul", "leader_leaves"}, {"consul", "leaves"}, {"consul", "version"},
 	{"consul-wan", "datacenter"},
 	{"elasticsearch", "delayed_timeout"},
 	{"etcd", "version"},

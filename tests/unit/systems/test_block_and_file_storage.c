@@ -85,7 +85,7 @@ static const struct step_history stories[] = {
 
 	/* MinIO */
 	{.name = "minio: a set without its quorum stops the deployment (MinIO, healthcheck-handler.go)", .yaml = SETS,
-	 .chapters = {{"kill a1", "yes yes safe, 0, 30 s", "s3"}, {"kill b1 b2", "no no safe, 0, unbounded", "s3"},
+	 .chapters = {{"kill a1", "yes yes safe, 0, 25 s", "s3"}, {"kill b1 b2", "no no safe, 0, unbounded", "s3"},
 	              {"heal b1", "no yes safe, 0, unbounded", "s3"}, {"heal b2", "yes yes safe, 0, 0", "s3"}}},
 
 	/* Ceph */

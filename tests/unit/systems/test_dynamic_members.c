@@ -172,15 +172,15 @@ static const struct step_history stories[] = {
 
 	/* Vault */
 	{.name = "vault: with zones, voters one after the other go on" ZONES, .yaml = VAULT("redundancy_zones: zones, "),
-	 .chapters = {{"kill a1", "yes yes safe, 0, 10 s"}, {"kill b1", "yes yes safe, 0, 10 s"},
-	              {"kill c1", "yes yes safe, 0, 10 s"}, {"kill c2", "yes yes safe, 0, 0"}}},
+	 .chapters = {{"kill a1", "yes yes safe, 0, 15 s"}, {"kill b1", "yes yes safe, 0, 15 s"},
+	              {"kill c1", "yes yes safe, 0, 15 s"}, {"kill c2", "yes yes safe, 0, 0"}}},
 	{.name = "vault: two voters at once stop" ZONES, .yaml = VAULT("redundancy_zones: zones, "),
 	 .chapters = {{"kill a1 b1", "no no tail, unbounded, unbounded"}}},
 	{.name = "vault: a zone's vote goes to another zone, which then holds two" ZONES,
 	 .yaml = VAULT("redundancy_zones: zones, "),
-	 .chapters = {{"kill a", "yes yes safe, 0, 10 s"}, {"kill b", "no no tail, unbounded, unbounded"}}},
+	 .chapters = {{"kill a", "yes yes safe, 0, 15 s"}, {"kill b", "no no tail, unbounded, unbounded"}}},
 	{.name = "vault: without zones, standbys have votes (Vault, integrated storage)", .yaml = VAULT(""),
-	 .chapters = {{"kill a1", "yes yes safe, 0, 10 s"}, {"kill b1", "yes yes safe, 0, 10 s"}}},
+	 .chapters = {{"kill a1", "yes yes safe, 0, 15 s"}, {"kill b1", "yes yes safe, 0, 15 s"}}},
 	{.name = "vault: dead servers are removed only where that is asked for (Vault, autopilot)",
 	 .yaml = FIVE("vault, cleanup_dead_servers: true, min_quorum: 2"),
 	 .chapters = {{"kill c1 then kill b2 then kill b1", "yes yes safe, 0, 0"}, {"kill a2", "no no safe, 0, unbounded"}}},
@@ -188,10 +188,10 @@ static const struct step_history stories[] = {
 	 .yaml = THREE_AZS "services: {s: {system: vault, seal: auto, needs: {kms: start}, replicas: [a1, b1, c1]}, "
 	         "kms: {replicas: [a2]}}\n",
 	 .chapters = {{"kill a2", "yes yes safe, 0, 0"}, {"kill a1 b1 c1", "no no lost, unbounded, unbounded"},
-	              {"heal a1 b1 c1", "no no safe, 0, unbounded"}, {"heal a2", "yes yes safe, 0, 5 s"}}},
+	              {"heal a1 b1 c1", "no no safe, 0, unbounded"}, {"heal a2", "yes yes safe, 0, 10 s"}}},
 	{.name = "vault: sealed after a cold start, until a person unseals it (Vault, seal/unseal)",
 	 .yaml = THREE("vault"),
-	 .chapters = {{"kill a1 b1 c1 then heal", "no no safe, 0, unbounded"}, {"accept s", "yes yes safe, 0, 5 s"}}},
+	 .chapters = {{"kill a1 b1 c1 then heal", "no no safe, 0, unbounded"}, {"accept s", "yes yes safe, 0, 10 s"}}},
 
 	/* Redis Cluster */
 	{.name = "redis-cluster: a master is replaced, without the newest" CLUSTER_SPEC, .yaml = SHARDS,

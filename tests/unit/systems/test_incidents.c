@@ -83,7 +83,7 @@ static const struct step_history stories[] = {
 	{.name = "vault-redundancy-zones.yaml: a cold start with a circle in it (Vault, auto-unseal)",
 	 .file = "vault-redundancy-zones", .scenario = "cold-start", .service = "spared",
 	 .chapters = {{NULL, "no no safe, 0, unbounded"}, {NULL, "no no safe, 0, unbounded"},
-	              {"", "no no safe, 0, unbounded", "kms"}, {NULL, "yes yes safe, 0, 5 s"}}},
+	              {"", "no no safe, 0, unbounded", "kms"}, {NULL, "yes yes safe, 0, 10 s"}}},
 	{.name = "queues-on-one-feed.yaml: a majority had it, and no disk (Jepsen, NATS 2.12.1)",
 	 .file = "queues-on-one-feed", .scenario = "power-cut", .service = "events",
 	 .chapters = {{NULL, "no no lost, unbounded, unbounded"}, {NULL, "yes yes tail, 2 min, 9 s"},

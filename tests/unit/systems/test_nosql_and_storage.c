@@ -104,11 +104,11 @@ static const struct baseline_findings answers[] = {
 	 "kill a", NO, NO, TAIL, DURATION_NONE},
 
 	/* MinIO, 16 drives, EC:4 */
-	{"minio 16 drives EC:4: 4 down, writes and reads" ERASURE, DRIVES, "kill m1", YES, YES, SAFE, SECONDS(30)},
+	{"minio 16 drives EC:4: 4 down, writes and reads" ERASURE, DRIVES, "kill m1", YES, YES, SAFE, SECONDS(25)},
 	{"minio 16 drives EC:4: 5 down, new objects are written, old ones can't be read" ERASURE, DRIVES,
-	 "kill m1 m2/d1", YES, NO, LOST, SECONDS(30)},
+	 "kill m1 m2/d1", YES, NO, LOST, SECONDS(25)},
 	{"minio 16 drives EC:4: 7 down, new objects are written" ERASURE, DRIVES,
-	 "kill m1 m2/d1 m2/d2 m2/d3", YES, NO, LOST, SECONDS(30)},
+	 "kill m1 m2/d1 m2/d2 m2/d3", YES, NO, LOST, SECONDS(25)},
 	{"minio 16 drives EC:4: 8 down, neither" ERASURE, DRIVES, "kill m1 m2", NO, NO, LOST, DURATION_NONE},
 	{"minio 16 drives EC:4: 5 drained lose nothing" ERASURE, DRIVES, "drain m1 m2/d1", YES, NO, SAFE, RTO_ANY},
 	{"minio 16 drives EC:4: 8 drained lose nothing" ERASURE, DRIVES, "drain m1 m2", NO, NO, SAFE, RTO_ANY},

@@ -1,0 +1,13 @@
+faultline: 1
+levels: [node]
+topology: ['c(1..5)']
+services:
+  kv:
+    system: consul
+    version: 1.7.3
+    leave_on_terminate: true
+    cleanup_dead_servers: false
+    replicas: ['c(1..5)']
+scenarios:
+  failed servers keep their votes: [kill c5, kill c4, kill c3, heal c5]
+  stopped servers don't: [drain c5, drain c4, kill c3]

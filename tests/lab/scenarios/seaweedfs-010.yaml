@@ -1,0 +1,14 @@
+faultline: 1
+levels: [dc, rack, node]
+topology: {a: {r0: [master1], r1: [s1, s2], r2: [s3, s4]}}
+services:
+  masters: {system: raft, replicas: [master1]}
+  files:
+    system: seaweedfs
+    replication: '010'
+    flush: 0
+    needs: {masters: read-only}
+    replicas: ['s(1..4)']
+scenarios:
+  a rack fails, one server at a time: [kill s4, kill s3, heal]
+  a server fails in each rack: [kill s2 s4, heal]
