@@ -58,7 +58,7 @@ def filled(text: str) -> List[str]:
     """Splits a paragraph into short lines. Each sentence starts a new one."""
     lines = []
     text = re.sub(r"(?<!\S)--(?!\S)", r"\\-\\-", text) # two hyphens, not a dash
-    for sentence in re.sub(r"(?<=[a-z0-9)}'\"BP][.?!]) +(?=\S)", "\n", " ".join(text.split())).split("\n"):
+    for sentence in re.sub(r"(?<=[A-Za-z0-9)}'\"][.?!]) +(?=\S)", "\n", " ".join(text.split())).split("\n"):
         line = ""
         for word in sentence.split(" "):
             if line and len(line) + len(word) > 76:
