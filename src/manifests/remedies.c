@@ -589,6 +589,21 @@ const char *prevent_gathering(struct manifests *m, const struct workload *w)
 	return try_changes(&r, ALL_DOMAINS);
 }
 
+/*
+ * Running pods were placed under one rule. With a second one, each rule can send an updated pod
+ * where the other forbids it.
+ */
+static const char *warning_about_other_rule(const struct remedy_search *r)
+{
+	if (*warning_about_disks(r->m, r->w, r->w->required))
+		return "";
+	for (const struct domain_rule *d = r->w->rules.domain_rules; d; d = d->next)
+		if (d->kind == RULE_SPREAD && d->required && d->own && strcmp(d->key, r->key) != 0)
+			return ". If it already runs, first even out its pods, one at a time: under both rules, "
+			       "an updated pod may find no node";
+	return "";
+}
+
 static const char *remark_on_change(const struct remedy_search *r)
 {
 	if (r->volumes_wait)
@@ -622,6 +637,6 @@ const char *choose_remedy(struct manifests *m, const struct workload *w)
 		return NULL;
 	if (!text)
 		return explain_no_change(&r);
-	return arena_printf(&m->arena, "%s%s%s", text, promise_text(m, w, r.replicas, w->required),
-	                    remark_on_change(&r));
+	return arena_printf(&m->arena, "%s%s%s%s", text, promise_text(m, w, r.replicas, w->required),
+	                    warning_about_other_rule(&r), remark_on_change(&r));
 }

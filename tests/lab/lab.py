@@ -4,6 +4,7 @@
     lab.py [--yes] [--current] [--save] [--random COUNT] [--seed SEED] [SYSTEM...]
     lab.py [--yes] [--current] play FILE [SCENARIO | ACTIONS...]
     lab.py [--yes] [--current] [--save] connect [SYSTEM...]
+    lab.py [--yes] [--save] play kubernetes [CASE...]
 
 docs/dev/lab.md describes it. With --current, the `version` in scenario files is ignored.
 """
@@ -29,6 +30,8 @@ import packages
 import random_actions
 import systems
 from cluster import Cluster
+from kubernetes import commands as kubernetes
+from kubernetes.program import Program
 from placement import Placement
 from report import Report
 from play import waited
@@ -159,7 +162,7 @@ def find(names: list[str]) -> dict[str, type[Cluster]]:
     found = {f'{file}.{cluster.__name__}': cluster for file in systems.files() for cluster in systems.clusters(file)
              if not names or {file.replace('_', '-'), *cluster.systems} & {name.replace('_', '-') for name in names}}
     known = {name for file in systems.files() for cluster in systems.clusters(file)
-             for name in (file.replace('_', '-'), *cluster.systems)}
+             for name in (file.replace('_', '-'), *cluster.systems)} | {kubernetes.NAME}
     for name in names:
         if name.replace('_', '-') not in known:
             sys.exit(f'The lab has no system "{name}". It has: {", ".join(sorted(known))}.')
@@ -191,6 +194,17 @@ def read_all(options: argparse.Namespace) -> None:
     end_at_once()
     wrong = [text for cluster in clusters for text in read(cluster, options.save)]
     sys.exit('\n'.join(wrong) or 0)
+
+
+def kubernetes_lab(options: argparse.Namespace) -> kubernetes.Lab:
+    return kubernetes.Lab(Program(PROGRAM), run_apart, f'{LOGS}/{kubernetes.NAME}', options.yes,
+                          options.save)
+
+
+def plays_kubernetes(options: argparse.Namespace) -> bool:
+    if options.system:
+        return kubernetes.NAME in options.system
+    return not options.current and not packages.lacks_micromamba(kubernetes.ControlPlane)
 
 
 def compare(options: argparse.Namespace) -> None:
@@ -228,7 +242,8 @@ def compare(options: argparse.Namespace) -> None:
             report.publish()
             # What was recorded with other versions counts, too.
             subprocess.run([f'{HERE}/rejudge.py', PROGRAM, '--save'], stdout=subprocess.DEVNULL)
-    print('\n' + report.table())
+    if clusters:
+        print('\n' + report.table())
     if report.optimistic:
         print('\nSteps in which the cluster did worse than the program said:')
         print('\n'.join(report.optimistic))
@@ -239,7 +254,8 @@ def compare(options: argparse.Namespace) -> None:
         print('\nNot played to the end:\n' + '\n'.join(failed))
     if misread:
         print('\nWrong in `connect`, or in the commands of `import --how`:\n' + '\n'.join(misread))
-    sys.exit(bool(report.differences or failed or misread))
+    is_wrong = plays_kubernetes(options) and kubernetes_lab(options).compare(seed, options.random)
+    sys.exit(bool(report.differences or failed or misread or is_wrong))
 
 
 def show(result: dict[str, Any]) -> None:
@@ -298,7 +314,10 @@ def main() -> None:
         sys.exit('The lab needs root, because each member runs in a network namespace of its own: sudo make lab')
     if not os.access(PROGRAM, os.X_OK):
         sys.exit('The program is missing: run make first, or set FAULTLINE')
-    if options.system[:1] == ['play'] and options.system[1:]:
+    if options.system[:2] == ['play', kubernetes.NAME]:
+        end_at_once()
+        sys.exit(kubernetes_lab(options).repeat(options.system[2:]))
+    elif options.system[:1] == ['play'] and options.system[1:]:
         play_one(options.system[1], ' '.join(options.system[2:]), options.yes)
     elif options.system[:1] == ['connect']:
         read_all(options)

@@ -272,6 +272,15 @@ def code(text: str) -> str:
     return "`" + text.replace("|", "\\|") + "`"
 
 
+def kubernetes_row() -> str:
+    """Its comparisons are no steps of `whatif`, so the total leaves them out."""
+    with open(os.path.join(root, "tests/lab/kubernetes/README.md")) as file:
+        text = file.read()
+    counts = search(r"^\| Total +\|(.*)\|$", text)[1].split("|")
+    return "| Manifests and drains (not in the total) | %s | %s |" % (
+        search(r"Kubernetes [\d.]+", text)[0], " | ".join(count.strip() for count in counts))
+
+
 def part_comparisons() -> Iterator[str]:
     rows: List[str] = []
     total = [0, 0, 0, 0]
@@ -297,6 +306,7 @@ def part_comparisons() -> Iterator[str]:
     yield "|---|---|---|---|---|---|"
     yield from rows
     yield "| Total | | %d | %d | %d | %d |" % tuple(total)
+    yield kubernetes_row()
     if differences:
         yield from ["", "Real clusters can do worse than forecast in these cases:", ""]
         yield from ("- %s: %s" % (", ".join(systems), text) for text, systems in differences.items())
