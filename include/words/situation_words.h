@@ -27,7 +27,7 @@ struct row_facts {
 
 /* Adds "2 up, needs 2", "12 drives, needs 12", "primary down" or "1 of 2 up". */
 void sb_add_quorum_cell(struct strbuf *sb, const struct row_facts *f, enum wording form);
-/* Adds "running", "had 9 s pause", "READ-ONLY", "DOWN" or "WAITS FOR etcd". */
+/* Adds "running", "up after 9 s", "READ-ONLY", "DOWN" or "WAITS FOR etcd". */
 void sb_add_now_cell(struct strbuf *sb, const struct row_facts *f, enum wording form);
 /* Adds "safe", "may lose 1 s", "LOST 1 s", "OFFLINE" or "LOST". */
 void sb_add_data_cell(struct strbuf *sb, const struct row_facts *f, enum wording form);

@@ -207,6 +207,12 @@ static struct expected expect_time(enum question_topic topic, duration time, boo
 	return is;
 }
 
+/* What a split brain discards grows for as long as the partition lasts. */
+static bool has_unbounded_loss(const struct summary *sum)
+{
+	return sum->data[DATA_LOST] || sum->status[STATUS_SPLIT];
+}
+
 static struct expected expect_choice(unsigned choice)
 {
 	return (struct expected){.choice = (uint8_t)choice, .time = DURATION_NONE};
@@ -223,7 +229,7 @@ struct expected expect_answer(const struct state *s, uint32_t service,
 	case TOPIC_DATA: return expect_choice(rate_shards(s, service, rate_loss).rating);
 	case TOPIC_SPARE: return expect_choice(rate_shards(s, service, rate_spare).rating);
 	case TOPIC_SIDES: return expect_choice(rate_shards(s, service, rate_writers).rating);
-	case TOPIC_RPO: return expect_time(TOPIC_RPO, sum.rpo, sum.data[DATA_LOST] > 0);
+	case TOPIC_RPO: return expect_time(TOPIC_RPO, sum.rpo, has_unbounded_loss(&sum));
 	case TOPIC_RTO: return expect_time(TOPIC_RTO, sum.rto, sum.writes[ANSWER_NO] > 0);
 	case TOPIC_LATENCY: return expect_time(TOPIC_LATENCY, find_write_latency(s, service), false);
 	default: return expect_choice(choose_for_clients(s, service, question));

@@ -150,6 +150,20 @@ static bool runs_on_one_side(const struct outcome *o)
 	return o->writes == ANSWER_YES && o->reads == ANSWER_YES && !o->split;
 }
 
+/* If several sides accept writes, one of them does so without a majority. */
+static void add_useless_witness(struct strbuf *sb, const struct shard_why *w)
+{
+	if (!w->outcome.split || !w->replicas)
+		return;
+	ARRAY_EACH(r, w->replicas, w->nreplicas) {
+		if (r->configured_role != ROLE_WITNESS && r->configured_role != ROLE_ARBITER)
+			continue;
+		sb_add_phrase(sb, w->model, ". The vote of {place %u} has no effect, because this system "
+		              "accepts writes without a majority", r->place);
+		return;
+	}
+}
+
 static void test_runs_after(const struct graded_model *t, const struct criterion *c,
                             struct graded_criterion *ret)
 {
@@ -168,6 +182,7 @@ static void test_runs_after(const struct graded_model *t, const struct criterion
 		struct strbuf reason = {0}, actions = {0};
 
 		why_sentence(&reason, &why);
+		add_useless_witness(&reason, &why);
 		ret->reason = sb_to_arena(&reason, t->arena);
 		sb_add_clean(&actions, scenario->name, strlen(scenario->name));
 		ret->actions = sb_to_arena(&actions, t->arena);

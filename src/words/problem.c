@@ -23,6 +23,7 @@ struct missing_votes {
 	uint32_t need, of;
 	bool in_sync;
 	bool has_others; /* there are replicas without a vote */
+	bool has_only_backups; /* all of those are backups */
 	bool cut; /* some replicas are up but unreachable */
 	place_list up, down;
 };
@@ -47,8 +48,11 @@ static bool find_missing_votes(const struct shard_why *w, struct missing_votes *
 	if (v->ntallies != 1 || t->term->scope != SCOPE_WHOLE || t->holds || t->need > t->of ||
 	    has_other_cause(w, t->need))
 		return false;
+	uint32_t backups = 0;
+
 	ARRAY_EACH(r, w->replicas, w->nreplicas) {
 		ret->cut |= r->cut_off;
+		backups += r->role == ROLE_BACKUP;
 		if (r->role >= ROLES || !role_info[r->role].votes)
 			continue;
 		if (r->live)
@@ -59,6 +63,7 @@ static bool find_missing_votes(const struct shard_why *w, struct missing_votes *
 	ret->need = t->need;
 	ret->of = t->of;
 	ret->has_others = w->nreplicas > t->of;
+	ret->has_only_backups = backups && w->nreplicas == t->of + backups;
 	ret->in_sync = semantics_of(w)->quorums.ack_rule == ACK_INSYNC;
 	return ret->up.len == t->have && ret->up.len + ret->down.len == t->of && t->have < t->need;
 }
@@ -101,6 +106,8 @@ static void add_need(struct strbuf *sb, const struct model *m, const struct miss
 	sb_addf(sb, "%s needs ", shards > 1 ? "each" : use ? "it" : "It");
 	if (l->in_sync)
 		sb_addf(sb, "%u %s in sync", l->need, l->need == 1 ? "replica" : "replicas");
+	else if (l->of == 1 && l->has_only_backups)
+		sb_add(sb, "its primary");
 	else if (l->of == 1)
 		sb_add(sb, l->has_others ? "its only voting replica" : "its only replica");
 	else

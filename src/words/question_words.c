@@ -28,18 +28,18 @@ static const struct topic_words {
 	[TOPIC_RPO] = {"How much data can be lost", "Data loss (RPO)", {
 		{"none", "every confirmed write is safe"},
 		{"< 1 min", "the writes of the last seconds"},
-		{"< 1 h", "the writes of the last minutes"},
+		{"1-60 min", "the writes of the last minutes"},
 		{"more", "hours of writes, or everything"}}},
 	[TOPIC_RTO] = {"How long is the outage", "Outage (RTO)", {
 		{"none", "not even a pause"},
 		{"< 1 min", "some seconds"},
-		{"< 5 min", "one to five minutes"},
-		{"< 1 h", "five minutes to an hour"},
+		{"1-5 min", "one to five minutes"},
+		{"5-60 min", "five minutes to an hour"},
 		{"longer", "hours, or until the failure is repaired"}}},
 	[TOPIC_LATENCY] = {"How long does a write wait for the network", "Write latency", {
 		{"< 1 ms", "it stays in one building"},
-		{"< 10 ms", "it waits for a site nearby"},
-		{"< 50 ms", "it waits for another region"},
+		{"1-10 ms", "it waits for a site nearby"},
+		{"10-50 ms", "it waits for another region"},
 		{"longer", "it waits for another continent"}}},
 	[TOPIC_WRITES] = {"Can clients write in ", "Writes in ", {
 		[CHOICE_YES] = {"yes", "their writes are confirmed"},
@@ -105,6 +105,14 @@ static bool is_read_only(const struct state *s, uint32_t service)
 	return sum.writes[ANSWER_NO] == sum.shards && !sum.reads[ANSWER_NO];
 }
 
+static bool has_lost_all(const struct state *s, uint32_t service)
+{
+	struct summary sum;
+
+	state_service_summary(s, service, &sum);
+	return sum.data[DATA_LOST] > 0;
+}
+
 void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
                      enum question_topic topic, struct expected is)
 {
@@ -116,8 +124,10 @@ void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
 		sb_add(sb, words_of_choice(topic, is.choice)->word);
 	else if (is.time != DURATION_NONE)
 		sb_add_phrase(sb, NULL, "{time %jd}", is.time);
+	else if (topic == TOPIC_RPO)
+		sb_add(sb, has_lost_all(s, service) ? "everything" : "all since the cut");
 	else
-		sb_add(sb, topic == TOPIC_RPO ? "everything" : "until repaired");
+		sb_add(sb, "until repaired");
 }
 
 /* ---- reasons ---- */

@@ -85,6 +85,13 @@ static void add_why_data(struct strbuf *sb, size_t start, const struct shard_why
 	add_sentence(sb, start, sb_text(&text));
 }
 
+/* Returns whether replicas that failed in an earlier step can still bring recent writes back. */
+static bool still_misses_writes(const struct shard_why *w)
+{
+	return w->outcome.data == DATA_RECENT_LOST && w->step_data == DATA_SAFE &&
+	       w->remembered_data == DATA_RECENT_LOST && w->outcome.live < w->nreplicas && !w->apart;
+}
+
 /* Says on what it depends whether writes are lost, for a shard that has lost its quorum. */
 static void add_data_risk(struct strbuf *sb, size_t start, const struct shard_why *w,
                           const struct situation *now)
@@ -160,7 +167,9 @@ static void lower_first_word(struct strbuf *text)
 static void add_risk_of_running(struct strbuf *sb, const struct shard_why *w,
                                 const struct situation *now)
 {
-	if (w->set_lost && !w->set_unflushed && now->outcome.data != DATA_BACKUP) {
+	bool is_new = w->set_lost && !w->set_unflushed && now->outcome.data != DATA_BACKUP;
+
+	if (is_new || still_misses_writes(w)) {
 		sb_add(sb, "some writes may be only on the failed replicas, and are lost if these never return.");
 		return;
 	}

@@ -128,7 +128,7 @@ static void add_pause(struct strbuf *sb, const struct row_facts *f, enum wording
 		sb_add_phrase(sb, NULL, "running after %s{time %jd} pause",
 		              f->pauses_differ ? "up to " : "", f->pause);
 	else
-		sb_add_phrase(sb, NULL, "had {time %jd} pause", f->pause);
+		sb_add_phrase(sb, NULL, "up after {time %jd}", f->pause);
 }
 
 static void add_running(struct strbuf *sb, const struct row_facts *f, enum wording form)

@@ -95,6 +95,12 @@ def near_misses(program):
             raise Miss(f"{new} misses {missed(answer)}")
 
 
+def useless_witness(program):
+    text = changed(starting_file(program, "e4"), SOLUTIONS["e4"][1:])
+    output = program.run("lesson", "e4", "--grade", program.write("witness.yaml", text))[1]
+    check_text(" ".join(output.split()), ["^failed", "The vote of c1 has no effect"], [])
+
+
 def without_effect(start):
     """Cheats that must leave the grade of the starting file as it is."""
     def add_keys(keys):
@@ -239,10 +245,13 @@ def own_exercise(program):
 def all_are_solved(program):
     if re.findall(r"(?m)^  (e\d+) ", program.run("lesson")[1]) != list(SOLUTIONS):
         raise Miss("the list has other exercises than those with a solution")
+    if len(program.run("lesson")[1].splitlines()) > 23:
+        raise Miss("the list and a prompt don't fit into 24 rows")
 
 
 CASES = [solve(exercise) for exercise in SOLUTIONS] + [cheat(exercise) for exercise in SOLUTIONS] + [
     Case("exercise-near-misses", "Each requirement is graded by itself.", near_misses),
+    Case("exercise-witness", "A witness that isn't asked must not seem to help.", useless_witness),
     Case("exercise-class", "One broken answer doesn't stop the grading of a directory.", a_class),
     Case("exercise-own", "A teacher writes an exercise as one file, and is told about mistakes in it.", own_exercise),
     Case("exercise-list", "Each exercise has a tested solution.", all_are_solved),

@@ -38,11 +38,11 @@ def read_table(screen, heading, names):
 def gist(row):
     """Returns the columns Now and Data without the words that a narrow grid leaves out."""
     text = f"{row['Now']} / {row['Data']}".replace("STALE READS ONLY", "NO WRITES")
-    return re.sub(r"running after |running, |had |up to |recent | of writes", "", text)
+    return re.sub(r"running after |running, |up after | pause|up to |recent | of writes", "", text)
 
 
 def seconds(text):
-    if text in ("until repaired", "everything", "unknown"):
+    if text in ("until repaired", "everything", "all since the cut", "unknown"):
         return None
     return sum(float(number) * UNITS[unit] for number, unit in re.findall(r"([\d.]+) (\w+)", text))
 
@@ -86,7 +86,7 @@ class Lesson:
                 raise Miss(f"{name}: the grid has {grid[name]}, but whatif has {row}")
         if not has_answers:
             return
-        answers = read_table(screen, r"^  +(Runs|Data los|Sides that|Outage|Writes in|Write latency)", names)
+        answers = read_table(screen, r"^  +(Runs|Data los|Sides that|Outage|Writes in|Reads in|Write latency)", names)
         for service in document["services"]:
             name = service["name"]
             shard = {key: next(k for k, n in service[key].items() if n) for key in ("writes", "reads", "data")}

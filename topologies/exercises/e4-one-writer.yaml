@@ -18,8 +18,11 @@ exercise:
   task: >-
     The ticket shop fails over automatically when a site fails. But if a site
     is only cut off, both sites sell the same seats. Keep the shop running in
-    both cases, with only one side accepting writes. 'faultline systems NAME'
-    describes a system. Lessons 6 and 11 prepare you for this.
+    both cases, with only one side accepting writes. Fencing with a lease, as
+    in lesson 11, isn't available here. In active-passive, the standby takes
+    over without a vote. In active-active, every site writes. In consensus, a
+    leader needs a majority of the votes, and a witness votes without holding
+    data. Lessons 2 and 6 prepare you for this.
   hint: >-
     Two sites can't tell a cut cable from a failure. A third vote can decide,
     but only in a system that counts votes.

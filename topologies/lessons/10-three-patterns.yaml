@@ -28,8 +28,9 @@ lesson:
       Two sites, 7 ms apart. A stretch cluster is one cluster in both: it confirms a write when both
       sites have it. An arbiter in a third place holds no data, and only decides which site continues.
   - say: >-
-      In active/passive, Paris serves everybody, and Lyon copies each write a second later. In
-      active/active, both sites serve their own users, and copy to each other a second later.
+      In active/passive, Paris serves everybody. Lyon copies each write a second later, and here it
+      takes over without an operator. In active/active, both sites serve their own users, and copy
+      to each other a second later.
   - say: A fiber breaks, and the traffic of Lyon takes a detour that adds 20 ms. Who notices in Paris?
     ask: slow lyon 20ms
     questions: [latency]
@@ -38,12 +39,19 @@ lesson:
       sites that are close. The other two never wait for the second site, and work across an ocean.
     do: slow lyon 0
     questions: [latency]
-  - say: Paris loses its power. Users find Lyon through DNS, except in the stretch cluster.
+  - say: >-
+      Paris loses its power. All three fail over automatically. The stretch cluster needs 15 s, plus
+      a "fallback delay": it waits 30 s for Paris before it writes to one site alone. The passive
+      site is promoted after 90 s, and active/active notices after 10 s. The users of these two then
+      wait 60 s for DNS.
     ask: kill paris
     questions: [rpo, rto]
   - say: >-
-      The stretch cluster lost nothing. The passive site had to be promoted, without the last second.
-      Even active/active has an outage: the users of Paris wait until they are sent to Lyon.
+      The stretch cluster lost nothing. It still shows "2 up, needs 2", but for another pair: a
+      write needed Paris and Lyon, and now the majority is Lyon and the arbiter.
+  - say: >-
+      The passive site had to be promoted, without the last second. Even active/active has an
+      outage: the users of Paris wait until they are sent to Lyon.
   - say: >-
       So you pay on every write, or on the day of the disaster. An RPO of zero needs synchronous
       writes, and their latency limits the distance between your sites.

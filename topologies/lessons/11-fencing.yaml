@@ -20,22 +20,26 @@ lesson:
       Two databases each have a primary in the east, and a standby in the west that copies each write a
       second later. If the standby hears nothing for 30 seconds, it takes over.
   - say: >-
-      But silence doesn't prove that the primary is dead. So the primary of fenced-db needs a lease,
-      which it must keep renewing in the cloud. Without it, it stops writing. That is one kind of
-      fencing.
+      But silence doesn't prove that the primary is dead. So the primary of fenced-db needs a lease
+      from the cloud, which lasts 30 s. If it can't renew the lease, it confirms writes until the
+      lease runs out, and then stops. That is one kind of fencing.
     show: cloud
-  - say: The router of the east fails. Its machines are up, and local clients still reach them.
+  - say: >-
+      The router of the east fails for hours. Its machines are up, and local clients still reach
+      them, but no write gets to the west. What the east confirms from now on is lost if the west
+      takes over.
     ask: isolate east
-    questions: [writes in east, writes in west]
+    questions: [writes in east, writes in west, rpo]
   - say: >-
       Count the stars: unfenced-db has two leaders, and both confirm orders. In fenced-db, the lease ran
       out first, so the old primary had stopped before the standby took over.
-  - say: An hour later, the router works again. Each database must end up with one history.
-    ask: join east
-    questions: [data]
   - say: >-
-      Both lost data, but fencing limits the loss. fenced-db lost what the east confirmed before its
-      lease ran out: seconds. unfenced-db throws away a whole hour of confirmed orders.
+      Why did fenced-db lose 30 s, if its standby is only a second behind? The east kept confirming
+      writes until its lease ran out, and none of them reached the west. But the loss ends there.
+  - say: >-
+      unfenced-db is only "at risk" so far, but that is worse: its loss is still growing. When the
+      router works again, it must throw away all that the east has confirmed since the cut. That is
+      hours of orders, instead of 30 s.
   - say: >-
       Other fences cut the power of the old primary (STONITH), or make the storage reject its outdated
       token. The rule is the same: first make sure that the old primary can't write, then promote.

@@ -2,7 +2,7 @@ faultline: 1
 title: Split brain
 about: >-
   When two places can't reach each other, only a third can say which of them continues. Many expect an
-  automatic takeover to be the safe choice. Afterwards isolate the cloud, too.
+  automatic takeover to be the safe choice. Afterwards cut the cable again, without the cloud.
 
 levels: [site, machine]
 topology:
@@ -33,10 +33,18 @@ lesson:
   - say: >-
       mirror-db can't tell a cut cable from a failed site, so it stops. quorum-db has a third
       vote: its leader still reaches two of three, and the west can't elect another one.
-  - say: The cable is repaired, and the sites are connected again. Is all well now?
-    ask: join east west
+  - say: >-
+      The cable is repaired, and the sites are connected again. But not all is well.
+    do: join east west
+    questions: [runs, data]
   - say: >-
       standby-db had two versions of the truth, and had to give up one. The newer leader wins. What
       the east wrote after the cut is lost, though it was confirmed to customers. No rule keeps both
       tickets.
-  - say: So never let two places decide alone. A third vote is cheap, and needs no data.
+  - say: >-
+      So quorum-db owes its safety to one small machine in the cloud. What if that one fails?
+    ask: kill cloud
+    questions: [runs]
+  - say: >-
+      East and west are still two of three. So never let two places decide alone. A third vote is
+      cheap, and needs no data.

@@ -25,8 +25,10 @@ former_names: {nightly: backup-db, follower: standby-db, majority: quorum-db}
 lesson:
   - say: >-
       Three ways to keep data in a second place. backup-db copies all of it once a night. standby-db
-      copies each write a moment later. quorum-db confirms a write when two of three places have it.
-  - say: The main site burns down, just before the nightly backup.
+      copies each write a second later. quorum-db confirms a write when two of three places have it.
+  - say: >-
+      The main site burns down, just before the nightly backup. A restore takes 4 h. The standby
+      takes over by itself: 30 s to notice, 2 min to switch. An election takes 10 s.
     ask: kill main
     questions: [rpo, rto]
   - say: >-

@@ -18,8 +18,9 @@ services:
 
 lesson:
   - say: >-
-      We want three things. Consistency (C): each read sees the latest write. Availability (A): each
-      replica that is up answers. Partition tolerance (P): both hold even if the network splits.
+      Consistency (C): each read sees the latest write. Availability (A): each replica that is up
+      answers. Partition tolerance (P): the system has to work although the network may lose any
+      messages between its parts. Can we have all three?
   - say: >-
       The bank asks a majority before each write or read. The catalog writes on its leader, and any
       copy answers reads. The cart accepts writes anywhere, and passes them on later.
@@ -31,11 +32,18 @@ lesson:
       everybody, but each side misses the writes of the other: it chose A.
     questions: [writes in east, reads in east, writes in west, reads in west]
   - say: >-
-      No design gets four times "yes". The west can't know about a write in the east, so it must refuse
-      or risk an old answer. That is the CAP theorem. The catalog chose C for writes, and A for reads.
-  - say: The network is repaired. Both sides of the cart have accepted writes in the meantime.
+      No design gets four times "yes". The west can't know about a write in the east, so it must
+      refuse or risk an old answer. That is the CAP theorem. The catalog chose C for writes, and A
+      for reads.
+  - say: >-
+      Why is the cart "SPLIT BRAIN", and yet "safe"? A split brain means that both sides accept
+      writes. Most databases must then throw one side's writes away. The cart is built to merge
+      them, so it loses none.
+  - say: >-
+      The network is repaired, and the replicas talk to each other again. Does a customer in the
+      west now see what was written in the east?
     ask: join west
-    questions: [data]
+    questions: [reads in west]
   - say: >-
       The cart merges both histories, so its copies agree again: eventual consistency. That works for
       items in a cart. It fails for a balance that both sides have spent.

@@ -31,15 +31,18 @@ lesson:
       Consensus, such as Paxos or Raft, waits for a majority. The wait costs a round trip, and 2PC
       needs a second one to commit.
     questions: [latency]
-  - say: The east is flooded, and stays down for weeks.
+  - say: >-
+      The east is flooded for weeks. A restore takes 4 h, and the operator needs 30 min.
+      Multi-master moves the clients of the east to another site in 10 s. Consensus elects a leader
+      in 2 s. Answer for the clients that wait longest.
     ask: kill east
     questions: [rpo, rto]
   - say: >-
       Those that didn't wait can lose what they hadn't copied yet. 2PC loses nothing, but it needs every
       site, so each new site makes it less available.
   - say: >-
-      Only consensus loses nothing and recovers by itself. Multi-master also recovers by itself. The
-      standby waits for an operator, and the backup for a restore.
+      Only consensus loses nothing and recovers by itself. Multi-master pauses only for the clients
+      of the east. The standby waits for an operator, and the backup for a restore.
   - say: An operator promotes the standby. Its last second of writes is now lost for good.
     do: accept standby
   - say: >-

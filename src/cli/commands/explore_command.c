@@ -36,6 +36,7 @@
 #include "cli/user_preferences_p.h"
 #include "store/saved_file.h"
 #include "term/term.h"
+#include "ui/lesson_score.h"
 #include "ui/screen_recording.h"
 
 #ifndef NOTUI
@@ -288,9 +289,12 @@ static int run_screen(struct explorer_session *s)
 		print_note("%zu %s not saved: %s", unsaved, unsaved == 1 ? "step was" : "steps were",
 		           journal_why(s->journal));
 	if (status == EXIT_OK) {
+		sb_add_lesson_score(&s->scores, s->current->ui);
+		fputs(sb_text(&s->scores), text_output());
 		print_next_step(s);
 		print_return_command(s);
 	}
+	sb_release(&s->scores);
 	explorer_model_free(s->current);
 	user_preferences_release(&s->own);
 	journal_close(s->journal);

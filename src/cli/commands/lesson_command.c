@@ -48,23 +48,16 @@ static int list_builtin(const struct options *set, const struct embedded *all)
 	return EXIT_OK;
 }
 
+/* The list and the next prompt fit into 24 rows. */
 static int list_course(const struct options *set)
 {
-	puts("Lessons take five minutes each: you predict what a failure does, then see it.\n");
+	puts("Lessons take five minutes each: you predict what a failure does, then see it.");
 	int status = list_builtin(set, builtin_lessons);
 
-	puts("\n"
-	     "  faultline lesson 0           play it: Space goes on, Left and Right answer,\n"
-	     "                               Up and Down pick the service, q twice quits\n"
-	     "  faultline lesson 0 --notes   print it with its answers\n"
-	     "\n"
-	     "In an exercise, you place replicas in a YAML file, and faultline grades it.\n");
+	puts("In an exercise, you place replicas in a YAML file, and faultline grades it.");
 	status = worse_status(status, list_builtin(set, builtin_exercises));
-	puts("\n"
-	     "  faultline lesson e1 --start  show the task, and write its file for you to edit\n"
-	     "  faultline lesson e1 --grade  grade that file, and show which failure breaks it\n"
-	     "\n"
-	     "To grade a class or write your own, see 'faultline lesson --help'.");
+	puts("Play:  faultline lesson 0 (arrows answer, Space goes on, q twice quits)\n"
+	     "Solve: faultline lesson e1 --start, edit the file, then --grade. More: --help");
 	return status;
 }
 

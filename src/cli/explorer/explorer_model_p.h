@@ -39,6 +39,7 @@ struct explorer_session {
 	uint64_t stamp;          /* hash of the modification times of the loaded files */
 	duration every;          /* interval between checks of the modification times */
 	double checked_at;       /* time of the last check, from monotonic_now */
+	struct strbuf scores;    /* a line for each lesson that was left with answers */
 };
 
 /* Remembers the files of a model, to reload them. */

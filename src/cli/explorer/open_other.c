@@ -14,6 +14,7 @@
 #include "cli/read_files_p.h"
 #include "loader/builtin_systems.h"
 #include "store/saved_file.h"
+#include "ui/lesson_score.h"
 
 /* "~/" is the home directory. */
 static bool open_file(struct explorer_session *s, struct explorer_model *w, const char *name,
@@ -70,6 +71,7 @@ struct ui *explorer_open_other(void *with, struct ui *ui)
 	}
 	if (s->current->recorder)
 		session_recorder_end(s->current->recorder);
+	sb_add_lesson_score(&s->scores, ui);
 	explorer_model_free(s->current);
 	s->current = other;
 	s->stamp = hash_modification_times(&other->subject.source);

@@ -17,6 +17,7 @@
 #include "lib/randoms.h"
 #include "loader/builtin_systems.h"
 #include "ui/ui_p.h"
+#include "ui/lesson_score.h"
 #include "ui/view/lesson/lesson_p.h"
 
 #define SEED 20261220u
@@ -298,7 +299,7 @@ static void predict__covers_and_asks_first(void **state)
 	assert_int_equal(state_position(f.s), 0);
 	assert_shows(press(&f, "<Esc>"), "Nothing changed");
 	assert_int_equal(state_position(f.s), 0);
-	press(&f, "K<Left><Down><Right>");
+	press(&f, "K<Right><Down><Left>");
 	assert_shows(press(&f, "<Space>"), "Is data lost? (2 of 2)");
 	assert_shows(press(&f, "<PgUp>"), "(*) no");
 	assert_int_equal(state_position(f.s), 0);
@@ -320,7 +321,7 @@ static void hands__are_counted_and_most_of_them_answer(void **state)
 
 	(void)state;
 	press(&f, "pK");
-	press(&f, "<Right>3<Right>12<Left>");
+	press(&f, "<Left>3<Right>12<Left>");
 	assert_shows(row(&f, "partly"), "(3) yes 12 partly 0 no");
 	press(&f, "5");
 	assert_shows(row(&f, "partly"), "(5) yes 12 partly 0 no");
@@ -394,9 +395,9 @@ static void possible_loss__is_not_scored(void **state)
 	                             "services: {three: {replicas: [n1, n2, n3]}, one: {replicas: [n3]}}\n"
 	                             "lesson: [{ask: kill n1 n2}]\n", 80, 24, true);
 
-	assert_shows(press(&f, "t<Left>"), "no: neither writes nor reads work");
-	assert_shows(press(&f, "<Space><Left>"), "yes: confirmed writes are gone for good");
-	assert_shows(press(&f, "<Down><Left><Space>"), "no (right)  maybe (you said yes: possible)");
+	assert_shows(press(&f, "t<Right>"), "no: neither writes nor reads work");
+	assert_shows(press(&f, "<Space><Right>"), "yes: confirmed writes are gone for good");
+	assert_shows(press(&f, "<Down><Right><Space>"), "no (right)  maybe (you said yes: possible)");
 	assert_shows(screen(&f), "no (you said yes)");
 	assert_shows(screen(&f), "1 of 2 right");
 	release(&f);
@@ -535,6 +536,29 @@ static void clicks__choose_answers(void **state)
 	release(&f);
 }
 
+/* At 80x24, the reason of the last of five services is far below the screen unless it moves up. */
+static void mistakes__are_explained_first_and_in_view(void **state)
+{
+	(void)state;
+	const struct embedded *e = builtin_lessons;
+	CLEANUP(sb_release) struct strbuf score = {0};
+
+	while (strcmp(e->name, "9-five-ways") != 0)
+		e++;
+	struct fixture f = open_lesson(e, 80, 24);
+
+	sb_add_lesson_score(&score, f.ui);
+	assert_int_equal(score.len, 0);
+	press(&f, "<Space><Space><Right><Down><Down><Down><Right><Space><Space>");
+	assert_shows(screen(&f), "none (you said more)");
+	assert_shows(screen(&f), "It recovers when east is back.\n");
+	assert_shows(screen(&f), "two-phase: to write");
+	assert_shows(screen(&f), "More below (Down scrolls)");
+	sb_add_lesson_score(&score, f.ui);
+	assert_string_equal(sb_text(&score), "You got 1 of 2 right in \"Five ways to replicate\".\n");
+	release(&f);
+}
+
 static void narrow_questions__come_one_after_the_other(void **state)
 {
 	(void)state;
@@ -546,7 +570,7 @@ static void narrow_questions__come_one_after_the_other(void **state)
 	assert_shows(screen(&f), " one\n\n ( ) yes\n");
 	click(&f, "Change");
 	assert_shows(screen(&f), " (*) partly\n");
-	press(&f, "<Down><Right>"); /* keys work, too */
+	press(&f, "<Down><Left>"); /* keys work, too */
 	assert_shows(screen(&f), " (*) yes\n");
 	ui_render(f.ui, 80, 24, &f.grid); /* a phone is turned */
 	assert_shows(row(&f, "> "), "> one (*) yes");
@@ -660,6 +684,7 @@ int main(void)
 		cmocka_unit_test(a_lesson__shows_replicas_and_outcomes),
 		cmocka_unit_test(the_last_slide__leads_to_the_next_lesson),
 		cmocka_unit_test(clicks__choose_answers),
+		cmocka_unit_test(mistakes__are_explained_first_and_in_view),
 		cmocka_unit_test(narrow_questions__come_one_after_the_other),
 		cmocka_unit_test(small_screens__show_all_answers),
 		cmocka_unit_test(lessons__work_on_a_phone),

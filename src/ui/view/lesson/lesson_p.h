@@ -65,9 +65,9 @@ struct lesson {
 	struct slide_sheet sheet;
 	VEC(struct quiz_row) rows;
 	size_t asked;              /* the row whose answer the keys change */
-	bool asked_moved;          /* the sheet has to scroll to that row */
+	bool asked_moved;          /* the sheet has to scroll to that row, or to the mistakes */
 	bool is_stacked;           /* the choices are below each other, for one row at a time */
-	int asked_y, asked_h;      /* the lines of that row */
+	int asked_y, asked_h;      /* the lines to scroll to */
 	uint32_t slide;            /* index of the slide in the file's lesson */
 	uint32_t question;         /* index of the open question of that slide */
 	bool revealed;             /* the answers to the slide's questions are shown */
@@ -131,8 +131,11 @@ void write_quiz_for_audience(const struct ui *ui, struct lines *ls, int width);
 
 /* Writes the answers of each row, and whether the guesses were right. */
 void write_answer_table(const struct ui *ui, struct lines *ls, int width);
-/* Writes what has happened to each service and why. Adds at most about `most` lines. */
-void write_service_reasons(const struct ui *ui, struct lines *ls, int width, int most);
+/*
+ * Writes what has happened to each service and why, first for those with a wrong guess. Adds at
+ * most about `most` lines. Returns the number of lines that explain wrong guesses.
+ */
+int write_service_reasons(const struct ui *ui, struct lines *ls, int width, int most);
 
 /* ---- slide_text.c ---- */
 

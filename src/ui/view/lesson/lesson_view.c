@@ -30,13 +30,18 @@ static void scroll_to_asked(struct lesson *l)
 
 static void write_results(struct ui *ui, struct lines *ls, struct rect r)
 {
+	struct lesson *l = LESSON(ui);
 	struct questions questions = lesson_questions(ui);
 
 	lesson_update_answers(ui, &questions);
 	write_answer_table(ui, ls, r.w);
 	if (ls->all.len && (int)ls->all.len < r.h / 4)
 		lines_begin(ls, NO_PLACE);
-	write_service_reasons(ui, ls, r.w, MOST_REASON_LINES);
+	int table_h = (int)ls->all.len;
+	int mistakes_h = write_service_reasons(ui, ls, r.w, MOST_REASON_LINES);
+
+	l->asked_y = 0;
+	l->asked_h = mistakes_h ? table_h + mistakes_h : 0;
 }
 
 static void update_lesson(struct ui *ui, struct rect r)
@@ -58,7 +63,7 @@ static void update_lesson(struct ui *ui, struct rect r)
 
 	/* the last row then says what is further down */
 	list_resize(&l->list, (size_t)rows, r.h - (rows > r.h));
-	if (l->asked_moved && lesson_is_asking(ui))
+	if (l->asked_moved && l->asked_h)
 		scroll_to_asked(l);
 	l->asked_moved = false;
 }
@@ -80,6 +85,8 @@ static void draw_lesson(const struct ui *ui, struct grid *g, struct rect r, bool
 
 	pen_putf(&hint, INK_LINK, "%s%s below", g->ascii ? "" : "↓ ",
 	         hides_question ? "The question is" : "More");
+	if (!ui->touch)
+		pen_putf(&hint, INK_LINK, " (%s scrolls)", ui_key(ui, "down"));
 }
 
 void lesson_hint(struct ui *ui)

@@ -67,7 +67,7 @@ static int width_of_names(const struct ui *ui)
 static bool do_rows_fit(const struct ui *ui, int width)
 {
 	enum question_topic topic = lesson_question(ui).topic;
-	int needed = width_of_names(ui);
+	int needed = width_of_names(ui) - CHOICE_GAP; /* the last choice needs no gap */
 
 	for (unsigned i = 0; i < count_choices(topic); i++)
 		needed += width_of_choice(topic, i);
@@ -228,7 +228,7 @@ static void write_votes(const struct ui *ui, struct lines *ls, size_t row)
 void write_quiz_for_audience(const struct ui *ui, struct lines *ls, int width)
 {
 	enum question_topic topic = lesson_question(ui).topic;
-	int meanings_x = MARKER_W + text_cells("< 10 ms") + CHOICE_GAP;
+	int meanings_x = MARKER_W + text_cells("10-50 ms") + CHOICE_GAP;
 
 	write_question(ui, ls, width);
 	for (unsigned i = 0; i < count_choices(topic); i++) {

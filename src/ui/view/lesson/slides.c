@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "ui/core/ui_actions_p.h"
+#include "ui/lesson_score.h"
 #include "ui/view/lesson/lesson_p.h"
 
 /* ---- the current slide ---- */
@@ -153,6 +154,16 @@ struct score lesson_score(const struct lesson *l)
 	return total;
 }
 
+void sb_add_lesson_score(struct strbuf *sb, const struct ui *ui)
+{
+	struct score total = lesson_score(LESSON(ui));
+
+	if (!total.answered)
+		return;
+	sb_addf(sb, "You got %u of %u right in \"%s\".\n", total.right, total.answered,
+	        *ui->m->title ? ui->m->title : ui->name);
+}
+
 static void take_slide_steps(struct ui *ui, const struct lesson_step *slide)
 {
 	ARRAY_EACH(step, slide->steps, slide->nsteps)
@@ -221,6 +232,7 @@ static void reveal_answers(struct ui *ui)
 
 	take_slide_steps(ui, lesson_slide(ui));
 	l->revealed = true;
+	l->asked_moved = true;
 	lesson_update_answers(ui, &questions);
 	*current_score(l) = score_guesses(l);
 	update_covered(ui);
@@ -350,6 +362,7 @@ struct quiz_answer *lesson_current_guess(const struct ui *ui)
 	return lesson_is_asking(ui) && l->rows.len ? &l->rows.at[l->asked].guesses[l->question] : NULL;
 }
 
+/* Without an answer, Left chooses the leftmost one, and Right the rightmost. */
 void lesson_change_answer(struct ui *ui, int by)
 {
 	struct quiz_answer *g = lesson_current_guess(ui);
@@ -359,7 +372,7 @@ void lesson_change_answer(struct ui *ui, int by)
 	int n = (int)count_choices(lesson_question(ui).topic);
 
 	if (g->choice == NO_CHOICE)
-		g->choice = (uint8_t)(by > 0 ? 0 : n - 1);
+		g->choice = (uint8_t)(by < 0 ? 0 : n - 1);
 	else
 		g->choice = (uint8_t)((g->choice + n + by) % n);
 	g->typing = false;

@@ -1,6 +1,7 @@
 /* headers - the names of the grid's columns, and of the domains above them. */
 #include "ui/view/replicas/replicas_p.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static const char elsewhere[] = "elsewhere";
@@ -118,6 +119,19 @@ static void add_longest_that_fits(struct strbuf *sb, const char *word, const cha
 	sb_add(sb, text_cells(word) <= room ? word : brief);
 }
 
+/* The shortest form is "#1", because "s1" could be the name of a machine. */
+static void add_side(struct strbuf *sb, unsigned side, int room)
+{
+	int digits = snprintf(NULL, 0, "%u", side);
+
+	if (room >= text_cells("side ") + digits)
+		sb_addf(sb, "side %u", side);
+	else if (room >= text_cells("side") + digits)
+		sb_addf(sb, "side%u", side);
+	else
+		sb_addf(sb, "#%u", side);
+}
+
 static const char *strain_of_header(const struct ui *ui, domain_id d)
 {
 	const struct replicas *v = REPLICAS(ui);
@@ -140,7 +154,7 @@ enum text_style add_header_status(struct strbuf *sb, const struct ui *ui, domain
 		return look->ink;
 	}
 	if (sides && sides[d])
-		sb_addf(sb, room > 5 ? "side %u" : "s%u", sides[d]);
+		add_side(sb, sides[d], room);
 	else if (sides)
 		add_longest_that_fits(sb, "mixed", "mix", room);
 	else if (status.cut)
