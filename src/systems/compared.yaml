@@ -33,17 +33,17 @@ ceph-ec:
   differences: ["Optimistic: If only the link between two hosts fails, the monitors mark no OSD as down, and some placement groups stop until up to a minute after the link is back. faultline warns of this.", "Optimistic: If all hosts fail and only one returns, too few are left to report the failed OSDs, and a pool with two copies can wait for 15 min instead of 32 s. It depends on hosts outside the placement group.", "Optimistic: If several OSDs fail at once and only some return, a placement group can wait for another one that the monitors marked as down later. It depends on the order in which failures within one step are detected.", "Optimistic: If an OSD returns while another one is down, a placement group can pause for up to 16 s, until the read lease of the failed one expires. It depends on the time between two steps.", "A stopped placement group resumes 3 to 10 s after its OSDs or the monitors return. faultline can add the time to detect the failure again."]
 consul:
   product: "Consul 1.7.3"
-  scenarios: 38
-  steps: 142
-  agree: 139
+  scenarios: 44
+  steps: 167
+  agree: 164
   optimistic: 3
   pessimistic: 0
   differences: ["Optimistic: Before Consul 1.20, a server that returns after a partition or after its removal can depose the leader, which pauses writes for up to 10 s. Set `version` to get the warning. faultline warns of this."]
 consul-wan:
   product: "Consul 1.7.3"
-  scenarios: 6
-  steps: 15
-  agree: 15
+  scenarios: 7
+  steps: 18
+  agree: 18
   optimistic: 0
   pessimistic: 0
   differences: []
@@ -105,17 +105,17 @@ kafka-acks1:
   differences: ["Optimistic: After an outage, a partition can need 30 s until a crashed broker leads again. Pauses don't include the time that a process needs to start.", "Below min.insync.replicas, a broker that was shut down cleanly can lead without the newest records. faultline waits for the last leader, and reports these records as lost anyway."]
 minio:
   product: "MinIO 2025.01.20.14.49.07"
-  scenarios: 35
-  steps: 135
-  agree: 123
+  scenarios: 41
+  steps: 164
+  agree: 150
   optimistic: 3
-  pessimistic: 9
+  pessimistic: 11
   differences: ["Optimistic: If a server has more drives than there is parity, writes can stall for up to 70 s when it stops, even after a clean shutdown. The answer already says that reads stop.", "Optimistic: When clean shutdowns take a pool below its write quorum, writes to the other pools can stall for up to 40 s. The answer already says that this pool's writes stop.", "MinIO can give up a silent server after only 10 s, and hardly waits for one that fails while others start. faultline forecasts 25 s.", "After half of the drives are replaced and the objects are lost, MinIO accepts new ones automatically. faultline waits for `accept`.", "While a later pool has exactly half of its drives, the other pools still accept writes, even if its own objects are unreadable. faultline stops all writes."]
 minio-site-replication:
   product: "MinIO 2025.01.20.14.49.07"
-  scenarios: 7
-  steps: 27
-  agree: 27
+  scenarios: 8
+  steps: 33
+  agree: 33
   optimistic: 0
   pessimistic: 0
   differences: []
@@ -137,9 +137,9 @@ nats-jetstream:
   differences: ["Optimistic: Servers that restart or reconnect can refuse messages until the meta group has a leader, which needs a majority of all servers. The meta group is only modeled as a dependency for new members.", "Optimistic: During a partition or a quick rolling restart, an election occasionally takes more than 25 s instead of 9 s. Elections are random, and their usual time is reported.", "Optimistic: Before 2.12, a stream can stay without a leader after most of its servers return with empty disks. The outcome varies between runs, and faultline already reports the data as lost.", "Once most servers of a stream are back, they can elect a leader sooner than forecast.", "After a short partition, members reconnect sooner than forecast.", "The RPO is an upper bound. If the replicas keep up, less is lost, or nothing."]
 nomad:
   product: "Nomad 1.11.3"
-  scenarios: 16
-  steps: 54
-  agree: 54
+  scenarios: 18
+  steps: 62
+  agree: 62
   optimistic: 0
   pessimistic: 0
   differences: []
@@ -185,17 +185,17 @@ postgres-sync:
   differences: []
 powerdns:
   product: "PowerDNS 4.7.3"
-  scenarios: 20
-  steps: 67
-  agree: 67
+  scenarios: 23
+  steps: 77
+  agree: 77
   optimistic: 0
   pessimistic: 0
   differences: []
 powerdns-zones:
   product: "PowerDNS 4.7.3"
-  scenarios: 8
-  steps: 29
-  agree: 29
+  scenarios: 9
+  steps: 32
+  agree: 32
   optimistic: 0
   pessimistic: 0
   differences: []
@@ -241,20 +241,20 @@ redis-sentinel:
   differences: ["A primary that restarts accepts writes at once, even without a majority of sentinels.", "The RPO is an upper bound. If the replicas keep up, less is lost, or nothing."]
 seaweedfs:
   product: "SeaweedFS 4.18"
-  scenarios: 21
-  steps: 67
-  agree: 66
+  scenarios: 23
+  steps: 76
+  agree: 74
   optimistic: 0
-  pessimistic: 1
+  pessimistic: 2
   differences: ["Writes don't wait for a failed volume server that has no writable volume, or that a restarted master never knew. faultline can forecast 90 s."]
 vault:
   product: "Vault 2.0.1"
-  scenarios: 16
-  steps: 68
-  agree: 65
+  scenarios: 18
+  steps: 78
+  agree: 72
   optimistic: 1
-  pessimistic: 2
-  differences: ["Optimistic: An active node occasionally shuts down without handing over, so writes pause for an election. It can't be predicted; `vault operator step-down` before the shutdown avoids it.", "A server that kept running can win an election as soon as a second one is unsealed. faultline forecasts 10 s, because servers that have just started wait longer."]
+  pessimistic: 5
+  differences: ["Optimistic: An active node occasionally shuts down without handing over, so writes pause for an election. It can't be predicted; `vault operator step-down` before the shutdown avoids it.", "A server that kept running can win an election as soon as a second one is unsealed. faultline forecasts 10 s, because servers that have just started wait longer.", "After Vault has lost its majority in a partition, a server can still answer reads for a while. faultline reports that reads stop."]
 zookeeper:
   product: "ZooKeeper 3.8.0"
   scenarios: 23

@@ -462,3 +462,9 @@
   reason: >-
     A server that kept running can win an election as soon as a second one is unsealed. faultline
     forecasts 10 s, because servers that have just started wait longer.
+- system: vault
+  actions: [drain v1 then isolate v3, drain v1 then isolate v3 then heal v1]
+  differs: reads
+  reason: >-
+    After Vault has lost its majority in a partition, a server can still answer reads for a while.
+    faultline reports that reads stop.
