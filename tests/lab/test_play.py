@@ -37,10 +37,12 @@ class Changes(unittest.TestCase):
 
 
 class Directions(unittest.TestCase):
-    REAL = {'refused': '', 'writes': True, 'reads': True, 'pause': 1.0, 'starting': 0.0, 'lost': 0,
-            'lost_s': 0.0, 'all_lost': False, 'leader': 'n1', 'ordered': True, 'delay_ms': 0.0}
-    SAID = {'refused': '', 'writes': 'yes', 'reads': 'yes', 'rto_s': 0, 'data': 'safe', 'rpo_s': 0,
-            'leader': 'n1', 'split_brain': False, 'longer_ms': 0, 'replaced': None}
+    REAL: dict[str, Any] = {
+        'refused': '', 'writes': True, 'reads': True, 'pause': 1.0, 'starting': 0.0, 'lost': 0,
+        'lost_s': 0.0, 'all_lost': False, 'leader': 'n1', 'ordered': True, 'delay_ms': 0.0}
+    SAID: dict[str, Any] = {
+        'refused': '', 'writes': 'yes', 'reads': 'yes', 'rto_s': 0, 'data': 'safe', 'rpo_s': 0,
+        'leader': 'n1', 'split_brain': False, 'longer_ms': 0, 'replaced': None}
     SOME = {'lost': 90, 'lost_s': 30.0}
 
     def optimistic(self, real: dict[str, Any], said: dict[str, Any]) -> list[bool]:
