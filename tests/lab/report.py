@@ -210,7 +210,7 @@ class Report:
         """Writes what was counted to the file that the program shows. Other systems keep their entries."""
         with open(COMPARED) as file:
             text = file.read()
-        entries = yaml.safe_load(text) or {}
+        entries: dict[str, dict[str, Any]] = yaml.safe_load(text) or {}
         for system, row in self.rows.items():
             entries[system] = {'product': row.product(), **row.counts()}
         # The reasons include those of scenarios and systems that were not played or recorded.

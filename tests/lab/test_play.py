@@ -69,8 +69,8 @@ class Directions(unittest.TestCase):
 
     def test_an_optimistic_difference_needs_more_than_a_reason(self) -> None:
         def explains(writes: bool, said: str, **more: Any) -> bool:
-            result = {**self.REAL, 'writes': writes, 'system': 'etcd', 'sign': '',
-                      'actions': 'kill n1', 'forecast': {**self.SAID, 'writes': said}}
+            result: dict[str, Any] = {'writes': writes, 'system': 'etcd', 'sign': '',
+                                      'actions': 'kill n1', 'forecast': {'writes': said}}
             known = Known('etcd', 'writes', 'A reason.', ['kill n1'], **more)
             return known.explains(result, 'writes')
 
