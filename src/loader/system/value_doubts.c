@@ -161,7 +161,7 @@ bool answers_premise(const struct system_use *u, const struct system_premise *pr
 	ARRAY_EACH(key, premise->unless.at, premise->unless.n) {
 		const struct parameter *p = find_parameter(&u->params, *key);
 
-		set |= p && p->is_set;
+		set |= p ? p->is_set : !strcmp(*key, "shards") && u->s->nshards > 1;
 		for (int f = 0; f < NSYSTEM_FIELDS; f++)
 			set |= u->layer.fields[f].pos.line && system_field_names[f] &&
 			       !strcmp(system_field_names[f], *key);

@@ -877,7 +877,7 @@ static void times_under_the_death_of_a_network__are_played(void **state)
 	                "replicas: [a1, b1, b2]}}\n");
 	check_yaml(&c, CHECK_MERGED);
 	must_equal(&c, "message", finding_of(&c, "FL301")->message,
-	           "'s' may lose up to 1 s of writes when shared domain wan fails: the target is 0");
+	           "'s' may lose up to 10 s of writes when shared domain wan fails: the target is 0");
 	must_equal(&c, "message", finding_of(&c, "FL302")->message,
 	           "'s' needs 12 s to accept writes again when shared domain wan fails: the target is 1 s");
 	must_equal(&c, "detail", finding_of(&c, "FL302")->details[0], "detect 10 s + elect 2 s");
