@@ -323,6 +323,14 @@ static bool add_situation(struct strbuf *sb, const struct shard_why *w, uint32_t
 	return true;
 }
 
+/* Returns what happened to the replicas of a shard that has none left. */
+static const char *fate_of_replicas(const struct shard_why *w)
+{
+	if (shard_semantics(w->model, w->shard)->flush == DURATION_NONE)
+		return "kept the data only in memory, and have stopped";
+	return w->outcome.lost_for_good ? "were replaced" : "are down";
+}
+
 void problem_find(struct problem *ret, const struct shard_why *w, uint32_t shards)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
@@ -341,7 +349,7 @@ void problem_find(struct problem *ret, const struct shard_why *w, uint32_t shard
 			add_cure(&ret->cure, w->model, &missing_votes);
 	} else if (w->outcome.data == DATA_LOST && !w->outcome.live) {
 		sb_addf(&ret->need, "%s replicas %s.", shards > 1 ? "all their" : "All its",
-		        w->outcome.lost_for_good ? "were replaced" : "are down");
+		        fate_of_replicas(w));
 		add_data(&ret->data, w, shards);
 	} else {
 		why_sentence(&text, w);

@@ -153,7 +153,7 @@ static void what_is_added__is_no_premise(void **state)
 			        need, system, b->name, need, mode);
 			struct model *with = given_model(sb_text(&fixed));
 			DOUBTS_EACH(d, with, 1)
-				if (!strcmp(d->assumes, m->doubts[i].assumes))
+				if (d->assumes && !strcmp(d->assumes, m->doubts[i].assumes))
 					fail_msg("%s: '%s' is still missing", b->name, d->assumes);
 			model_free(with);
 			added++;
