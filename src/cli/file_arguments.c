@@ -81,7 +81,7 @@ bool is_custom_workload_file(const char *path)
 	return is;
 }
 
-/* Alone, such a list is a manifest. */
+/* Alone, and among the unrelated files of `check`, such a list is a manifest. */
 static bool is_list_for_pods(const char *path)
 {
 	struct source source;
@@ -96,14 +96,15 @@ static bool is_list_for_pods(const char *path)
 
 bool continues_exports(const char *path)
 {
-	return is_export_file(path) || is_list_for_pods(path) ||
-	       (is_optional_output(path) && access(path, R_OK) == 0);
+	return is_export_file(path) || (is_optional_output(path) && access(path, R_OK) == 0);
 }
 
 /* Returns whether a file belongs to the `n` exports before it, or is the first one. */
 static bool is_next_export(const char *path, size_t n)
 {
-	return n ? continues_exports(path) : is_export_file(path);
+	if (!n)
+		return is_export_file(path);
+	return continues_exports(path) || is_list_for_pods(path);
 }
 
 size_t count_exports(const char *const *words, size_t nwords)

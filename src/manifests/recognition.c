@@ -230,7 +230,7 @@ bool adds_to_exported_pods(const struct source *source)
 {
 	const struct key_facts f = source->text ? find_facts(source) : (struct key_facts){0};
 
-	return is_list_beside_pods(&f);
+	return f.list && f.adds_to_pods;
 }
 
 bool has_room_to_check(const struct source *source, bool has_nodes)
