@@ -13,6 +13,7 @@
 #include "words/name_words.h"
 #include "words/phrases.h"
 #include "words/doubt_words.h"
+#include "words/unit_words.h"
 #include "words/why_words.h"
 
 #define NAMES_SHOWN 8        /* of a batch */
@@ -212,6 +213,14 @@ void sb_add_batch_domains(struct strbuf *sb, const struct batches_report *r, con
 		sb_addf(sb, " and %u more", b->n - i);
 }
 
+/* Adds "1 shard has" or "5 services have", with the verb for one or for many. */
+static void add_subject(struct strbuf *sb, const struct batches_report *r, uint32_t n,
+                        const char *one, const char *many)
+{
+	sb_add_count(sb, n, shard_word(model_of(r), false), shard_word(model_of(r), true));
+	sb_addf(sb, " %s", n == 1 ? one : many);
+}
+
 static void print_batch_headroom(FILE *out, const struct batches_report *r, const struct batch *b)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
@@ -220,23 +229,26 @@ static void print_batch_headroom(FILE *out, const struct batches_report *r, cons
 		fputs("    no replicas here\n", out);
 		return;
 	}
-	sb_add_phrase(&sb, model_of(r), "{count %u|shard has|shards have} replicas here; least "
-	              "headroom: {shard %u}", b->shards, b->tightest[0].shard);
+	add_subject(&sb, r, b->shards, "has", "have");
+	sb_add_phrase(&sb, model_of(r), " replicas here; least headroom: {shard %u}",
+	              b->tightest[0].shard);
 	if (b->as_tight > 1)
 		sb_addf(&sb, " and %u more", b->as_tight - 1);
 	sb_add(&sb, ": ");
 	sb_add_headroom(&sb, r, b->tightest[0].shard, b->tightest[0].transition);
+	if (b->unreadable) {
+		sb_add(&sb, "\n    warning: ");
+		add_subject(&sb, r, b->unreadable, "serves", "serve");
+		sb_add(&sb, " no reads meanwhile; --keep reads avoids that");
+	}
+	if (b->paused) {
+		sb_add(&sb, "\n    ");
+		add_subject(&sb, r, b->paused, "pauses", "pause");
+		sb_add(&sb, " writes during failover");
+	}
+	if (b->paused && b->pause != DURATION_NONE)
+		sb_add_phrase(&sb, NULL, " for up to {time %jd}", b->pause);
 	fprintf(out, "    %s\n", sb_text(&sb));
-	if (b->unreadable)
-		print_phrase(out, NULL, "    warning: {count %u|shard serves|shards serve} no reads "
-		             "meanwhile; --keep reads avoids that\n", b->unreadable);
-	if (!b->paused)
-		return;
-	print_phrase(out, NULL, "    {count %u|shard pauses|shards pause} writes during failover",
-	             b->paused);
-	if (b->pause != DURATION_NONE)
-		print_phrase(out, NULL, " for up to {time %jd}", b->pause);
-	fputc('\n', out);
 }
 
 static void print_completions(FILE *out, const struct batches_report *r, const struct batch *b)
@@ -312,7 +324,8 @@ static void print_batches_heading(FILE *out, const struct batches_report *r)
 	if (r->file)
 		sb_add_phrase(&sb, NULL, "{file %s}: ", r->file);
 	sb_add_of_level(&sb, r, r->batches->domains);
-	sb_add(&sb, ", drained batch by batch while every shard");
+	sb_addf(&sb, ", drained batch by batch while every %s",
+	        q->service == NO_SERVICE ? shard_word(model_of(r), false) : "shard");
 	if (q->service != NO_SERVICE)
 		sb_add_phrase(&sb, model_of(r), " of {service %u}", q->service);
 	sb_addf(&sb, q->keep == TARGET_DATA ? " stays %s" : " can be %s", kept[q->keep]);

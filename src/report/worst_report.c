@@ -100,7 +100,9 @@ struct rows_out worst_begin(FILE *out, enum format format, const char *file, con
 	print_phrase(out, NULL, "{file %s}, {count %u|shard|shards}: ", file, m->nshards);
 	if (size > 1)
 		fprintf(out, "sets of %u simultaneous ", size);
-	fputs("failures that break the most shards\n", out);
+	fputs("failures that break the most shards\n"
+	      "(writes or reads break if they stop, and data if any of it is offline or may be lost)\n",
+	      out);
 	return rows_text(out, 2, columns, COUNT_OF(columns));
 }
 
@@ -209,7 +211,10 @@ void busiest_failures_text(FILE *out, const struct model *m, const struct analys
 			sb_add_overload(&text, m, f->machine, &f->load, LOAD_MUST);
 		else
 			sb_add_leads(&text, m, f->machine, &f->load);
-		fprintf(out, "%s%s.\n", any ? "" : "\n", sb_text(&text));
+		if (!any)
+			fprintf(out, "\nWhere a failure puts the most %s:\n",
+			        m->knows_load ? "load" : "leaders");
+		fprintf(out, "  %s.\n", sb_text(&text));
 		any = true;
 	}
 	free(b.start);

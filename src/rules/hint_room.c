@@ -94,7 +94,7 @@ bool hint_domain_with_room(const struct check *c, uint32_t shard, struct room ro
 	if (d != NO_DOMAIN) {
 		sb_add_places(hint, c->m, &d, 1);
 		if (replicas_in(c->m, shard, d, true))
-			sb_addf(hint, " has room; %s", what);
+			sb_addf(hint, " has room for more %s; %s", members_of(c), what);
 		else
 			sb_addf(hint, " has none of its %s; %s", members_of(c), what);
 		return true;

@@ -383,10 +383,76 @@ static void warn_of_all_writers(const struct check *c, uint32_t shard, enum vari
 		sb_add(hint, ", but then writes stop if any replica fails");
 }
 
+/*
+ * Appends which standby has to vote for a setting to work. A system that fills its seats with
+ * standbys also changes the roles with its setting, unless the file has its own.
+ */
+static void add_voter_condition(const struct check *c, uint32_t shard, uint32_t lagging,
+                                struct strbuf *hint)
+{
+	if (c->sv->sem.failover == FAILOVER_REFILL && c->sv->default_roles.n &&
+	    c->sv->settings[write_setting(c->sv)].nchoices &&
+	    shard_roles(c->m, shard)[lagging] == ROLE_STANDBY) {
+		sb_add(hint, "; if the file has 'role: standby', remove it");
+		return;
+	}
+	sb_add(hint, ", if the ");
+	add_replica(c, shard, lagging, hint);
+	sb_add(hint, " is a voter ('role: voter')");
+}
+
+/* Returns the fewest replicas that writes must need, more than now, to keep the data, or 0. */
+static uint32_t count_safe_writers(const struct check *c, uint32_t shard,
+                                   const struct survive_goal *goal, const struct expr *write)
+{
+	uint32_t voters = count_voters(class_of(c, shard));
+	uint32_t failing = count_failing_voters(c, shard, goal);
+
+	for (uint32_t n = term_votes(write->terms, voters) + 1; n <= voters && n <= MAX_WRITERS; n++)
+		if (n > failing && would_be_met(c, needs_writers(n, false), shard, goal, data_target))
+			return n;
+	return 0;
+}
+
+static void hint_no_setting(const struct check *c, struct strbuf *hint)
+{
+	sb_add(hint, "no setting for writes prevents this");
+	if (c->sv->sem.system)
+		sb_add_phrase(hint, NULL, " with 'system: {text %s}'", c->sv->sem.system);
+	sb_add(hint, "; alert on replicas that fall out of sync");
+	if (c->sv->sem.returns_without == WITHOUT_WRITES && c->sv->sem.return_command)
+		sb_add_phrase(hint, NULL, ", and run '{text %s}' when one returns",
+		              c->sv->sem.return_command);
+}
+
+/* For quorums that aren't set as a number of replicas, such as a majority or a formula. */
+static void hint_other_writers(const struct check *c, uint32_t shard,
+                               const struct survive_goal *goal, struct strbuf *hint)
+{
+	const struct expr *write = &placement_class_semantics(c->m, class_of(c, shard))->quorums.write;
+	enum quorum_field field = write_setting(c->sv);
+	const struct quorum_setting *s = &c->sv->settings[field];
+	bool is_open = !s->fixed && !s->nchoices;
+	uint32_t n = is_open && is_plain(write) ? count_safe_writers(c, shard, goal, write) : 0;
+
+	if (n && add_writers(c, n, hint)) {
+		sb_add(hint, " would keep the data");
+		warn_of_all_writers(c, shard, needs_writers(n, false), hint);
+	} else if (n) {
+		sb_add(hint, "to keep the data, set ");
+		sb_add_setting_name(hint, c->sv, field);
+		sb_addf(hint, " so that writes need %" PRIu32 " replicas", n);
+	} else if (is_open && !is_plain(write)) {
+		sb_add(hint, "it may help to require more in-sync replicas in ");
+		sb_add_setting_name(hint, c->sv, field);
+	} else {
+		hint_no_setting(c, hint);
+	}
+}
+
 void hint_more_writers(const struct check *c, uint32_t shard, const struct survive_goal *goal,
                        struct strbuf *hint)
 {
-	const struct quorum_setting *s = &c->sv->settings[write_setting(c->sv)];
 	uint32_t lagging = first_lagging(c->m, shard);
 	enum variant as;
 
@@ -395,9 +461,8 @@ void hint_more_writers(const struct check *c, uint32_t shard, const struct survi
 		warn_of_all_writers(c, shard, as, hint);
 	} else if (lagging < shard_size(c->m, shard) &&
 	           add_safe_writers(c, shard, goal, true, true, hint, &as)) {
-		sb_add(hint, " would keep the data, if the ");
-		add_replica(c, shard, lagging, hint);
-		sb_add(hint, " is a voter ('role: voter')");
+		sb_add(hint, " would keep the data");
+		add_voter_condition(c, shard, lagging, hint);
 	} else if (add_safe_writers(c, shard, goal, false, false, hint, &as)) {
 		enum target broken;
 		const struct survive_goal *other = goal_broken_by(c, as, &broken);
@@ -408,12 +473,8 @@ void hint_more_writers(const struct check *c, uint32_t shard, const struct survi
 			              target_names[broken], other->text);
 		else
 			warn_of_all_writers(c, shard, as, hint);
-	} else if (!s->fixed) {
-		sb_add(hint, "require more in-sync replicas for writes (");
-		sb_add_setting_name(hint, c->sv, QUORUM_WRITE);
-		sb_addc(hint, ')');
 	} else {
-		sb_add(hint, "alert on replicas that fall out of sync");
+		hint_other_writers(c, shard, goal, hint);
 	}
 }
 
@@ -603,7 +664,8 @@ void hint_durability(const struct check *c, uint32_t shard, const struct survive
 	}
 	if (would_be_met(c, ALL_IN_SYNC, shard, goal, data_target)) {
 		sb_add(hint, "require more replicas to acknowledge a write (");
-		sb_add_setting_name(hint, c->sv, QUORUM_ACK);
+		if (!sb_add_setting(hint, c->sv, QUORUM_ACK, "insync"))
+			sb_add_setting_name(hint, c->sv, QUORUM_ACK);
 		sb_addc(hint, ')');
 		return;
 	}

@@ -195,10 +195,8 @@ static void describe_sync(const struct check *c, uint32_t shard, struct finding_
 	sb_add_shard_name(&ret->message, c->m, shard);
 	add_text(ret, " survives '");
 	sb_add_phrase(&ret->message, c->m, "{text %s}", goal_of(c)->text);
-	add_text(ret, w->nunits ? "' without data loss only while all replicas are in sync: "
-	                          "with the minimum in sync, when " :
-	                          "' without data loss only while all replicas are in sync: "
-	                          "with the minimum in sync");
+	add_text(ret, w->nunits ? "' only while all replicas are in sync: if some are behind when " :
+	                          "' only while all replicas are in sync: if some are behind");
 	add_counterexample(c, shard, w, ret);
 	sb_add(&ret->message, ", ");
 	add_loss(ret, DATA_RECENT_LOST);

@@ -45,4 +45,4 @@ repair:
   after: 0s                       # lostBookieRecoveryDelay
   needs: data
   fill: 95%                       # diskUsageThreshold
-  full: a bookie at 95 % accepts no writes
+  full: a bookie at 95% accepts no writes

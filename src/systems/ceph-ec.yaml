@@ -78,5 +78,5 @@ repair:
   spread: must
   choose: hash                    # CRUSH
   fill: 90%                       # backfillfull_ratio
-  full: one OSD at 95 % stops the writes of all pools
+  full: one OSD at 95% stops the writes of all pools
   speed: 75MB/s                   # one backfill at a time, with half of a hard disk

@@ -9,7 +9,7 @@ params:
 keywords: [regional, dns]
 notes:
   - Detection time and TTL add up, 90 s + 60 s with the defaults. Clients that cache addresses, such as a JVM or a connection pool, take longer.
-  - An endpoint is healthy if more than 18 % of the checkers can reach it. A partial network outage may not trigger a failover.
+  - An endpoint is healthy if more than 18% of the checkers can reach it. A partial network outage may not trigger a failover.
   - If all endpoints are unhealthy, Route 53 returns all of them.
   - The control plane is in us-east-1. While it is down, records can't be changed. Use health checks or Application Recovery Controller for failover, not API calls.
   - Route 53 treats a clean shutdown like a crash. If you take an endpoint out of the records and wait for the TTL before you stop it, set handover to before.

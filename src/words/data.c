@@ -121,8 +121,8 @@ static void add_all_lost(struct strbuf *sb, const struct semantics *sem, const s
 	else if (!w->copies_present)
 		sb_add(sb, "no copy of the data is up, and there is no backup");
 	else
-		sb_addf(sb, "only %u of the %u fragments needed to reconstruct the data %s up, and there is no backup",
-		        w->copies_present, w->min_fragments, is_or_are(w->copies_present));
+		sb_addf(sb, "only %u of the %u members needed to reconstruct the data %s up, and there is "
+		        "no backup", w->copies_present, w->min_fragments, is_or_are(w->copies_present));
 }
 
 /* ---- explanation of a data verdict ---- */

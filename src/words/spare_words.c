@@ -94,6 +94,12 @@ static void add_rest_of_data(struct strbuf *sb, const struct model *m, const str
 {
 	const struct semantics *sem = shard_semantics(m, r->first);
 
+	if (r->data == DATA_LOST && sem->min_fragments > 1) {
+		sb_add(sb, "too few members");
+		add_affected(sb, m, r);
+		sb_add(sb, " are up to reconstruct the data");
+		return;
+	}
 	if (r->data == DATA_LOST || r->data == DATA_RECENT_LOST) {
 		if (r->data == DATA_LOST)
 			sb_add(sb, "no usable copy");

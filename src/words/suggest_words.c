@@ -231,7 +231,7 @@ static void add_replica(struct strbuf *sb, const struct model *m, const struct i
 	sb_add_places(sb, m, &at, 1);
 }
 
-/* Adds "accept the loss of up to 30 s of writes: 'survive: {writes: [az]}' and 'rpo'". */
+/* Adds "accept the loss of up to 30 s of writes: 'survive: {writes: [az]}' and 'rpo: 30s'". */
 static void add_accepted_loss(struct strbuf *sb, const struct model *m,
                               const struct infeasibility *d)
 {
@@ -249,7 +249,12 @@ static void add_accepted_loss(struct strbuf *sb, const struct model *m,
 			sb_add_phrase(sb, NULL, "%s{text %s}", i ? ", " : "", d->goals.survive[i]->text);
 		sb_add(sb, "]");
 	}
-	sb_add(sb, "}' and 'rpo'");
+	sb_add(sb, "}'");
+	if (lag == DURATION_NONE)
+		return;
+	sb_add(sb, " and 'rpo: ");
+	sb_add_duration(sb, lag);
+	sb_addc(sb, '\'');
 }
 
 /* Adds the additional replication traffic for a new replica. */

@@ -545,7 +545,7 @@ static const char no_holder[] = "no available replica is known to have the lates
 
 static void add_missing_fragments(struct strbuf *sb, const struct shard_why *w, const char *use)
 {
-	sb_addf(sb, "only %u of the %u up-to-date fragments needed to %s %s available",
+	sb_addf(sb, "only %u of the %u up-to-date members needed to %s %s available",
 	        w->holders_live, w->min_fragments, use, is_or_are(w->holders_live));
 }
 

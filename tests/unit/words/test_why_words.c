@@ -276,7 +276,7 @@ static void too_few_pieces_of_coded_data__are_counted(void **state)
 {
 	(void)state;
 	assert_why(SIX, "{rebuild: 3, write: 3, read: 3, leader: none, replicas: [a1, a2, a3, b1]}", "kill a1 a2",
-	           "only 2 of the 3 replicas needed to read or write are available; only 2 of the 3 fragments needed to "
+	           "only 2 of the 3 replicas needed to read or write are available; only 2 of the 3 members needed to "
 	           "reconstruct the data are up, and there is no backup");
 }
 

@@ -13,7 +13,7 @@ enum { RISK_STANDBY = DANGERS, RISK_BACKUP, RISK_NOTHING_NEW, RISKS };
  * of the row has the "would".
  */
 static const char *const forecasts[RISKS][FORECAST_FORMS] = {
-	[DANGER_NONE] = {"no outage", "no outage", "cause no|outage", "do no|harm", "be|fine"},
+	[DANGER_NONE] = {"no outage", "no outage", "cause no|outage", "be|fine", "be|fine"},
 	[DANGER_PAUSE] = {"would pause @", "would pause|@", "pause|@", "pause|*", "wait|*"},
 	[DANGER_RECENT_WRITES] = {"may lose recent writes", "may lose|writes", "risk|writes",
 	                          "risk|writes", "lose|some"},
@@ -23,9 +23,9 @@ static const char *const forecasts[RISKS][FORECAST_FORMS] = {
 	[DANGER_DATA_LOSS] = {"would take data offline", "would take|data offline",
 	                      "take data|offline", "risk|data", "risk|data"},
 	[RISK_STANDBY] = {"would cost last standby", "would cost|last standby", "cost last|standby",
-	                  "cost|last $", "cost|$"},
+	                  "leave|no $", "cost|$"},
 	[RISK_BACKUP] = {"would cost last backup", "would cost|last backup", "cost last|backup",
-	                 "cost|last $", "cost|$"},
+	                 "leave|no $", "cost|$"},
 	[RISK_NOTHING_NEW] = {"no new outage", "no new|outage", "add no|outage", "add no|outage",
 	                      "stop|none"},
 };
