@@ -24,6 +24,7 @@ from weakenings import TOOLS, weaken
 
 USUAL_CASES = 1500
 QUESTIONS = 2  # for each weakened export
+OPTIONS = {"hdfs": ("--pause", "75s")}  # even a clean shutdown of a datanode pauses its writers
 
 
 def tally(*words):
@@ -38,7 +39,8 @@ def number_of_cases():
 class Cluster:
     """Exports in a directory of their own."""
 
-    def __init__(self, path, top, files):
+    def __init__(self, path, top, system, files):
+        self.options = OPTIONS.get(system, ())
         self.program = Program(path, tempfile.mkdtemp(dir=top))
         self.names = list(files)
         for name, text in files.items():
@@ -47,7 +49,8 @@ class Cluster:
     def drain(self, machines):
         """Returns whether the answer is yes, and the answer."""
         self.program.transcript = ""
-        status, out, _ = self.program.run("can", *self.names, "drain", *machines, "--format", "json")
+        status, out, _ = self.program.run("can", *self.names, "drain", *machines, *self.options,
+                                          "--format", "json")
         return status == 0, json.loads(out or "{}")
 
     def machines_up(self):
@@ -74,7 +77,7 @@ def test_healthy(path, top, samples):
     """Each machine can be drained, except for a primary, which has to hand over first. Returns the failures."""
     yes = primaries = failed = 0
     for sample in (sample for sample in samples if sample.healthy):
-        cluster = Cluster(path, top, sample.files)
+        cluster = Cluster(path, top, sample.system, sample.files)
         machines = cluster.machines_up()
         if not machines:
             failed += 1
@@ -109,11 +112,11 @@ def test_weakened(path, top, samples, seed):
     wanted, tried, failed = number_of_cases(), 0, 0
     for sample, name, what, make in shuffled_weakenings(samples, random.Random(seed)):
         if sample.name not in questions:
-            questions[sample.name] = Cluster(path, top, sample.files).refused_questions(random.Random(f"{seed} {sample.name}"))
+            questions[sample.name] = Cluster(path, top, sample.system, sample.files).refused_questions(random.Random(f"{seed} {sample.name}"))
         if not questions[sample.name]:
             continue
         files = {key: text for key, text in {**sample.files, name: make()}.items() if text is not None}
-        cluster = Cluster(path, top, files)
+        cluster = Cluster(path, top, sample.system, files)
         if any(cluster.drain(question)[0] for question in questions[sample.name]):
             failed += 1
             report(sample.name, f"a no becomes a yes if {name} {what} (FAULTLINE_SEED={seed})", cluster)
