@@ -6,17 +6,22 @@ params:
   drives: 1                       # of each server, if the replicas are servers
   drives_in_set:                  # of each server in an erasure set: as many as sets of up to 16 allow
     default: $(max(8 * (voters * 8 <= 16 and $drives / 8 * 8 = $drives), max(7 * (voters * 7 <= 16 and $drives / 7 * 7 = $drives), max(6 * (voters * 6 <= 16 and $drives / 6 * 6 = $drives), max(5 * (voters * 5 <= 16 and $drives / 5 * 5 = $drives), max(4 * (voters * 4 <= 16 and $drives / 4 * 4 = $drives), max(3 * (voters * 3 <= 16 and $drives / 3 * 3 = $drives), max(2 * (voters * 2 <= 16 and $drives / 2 * 2 = $drives), 1))))))))
-  parity:                         # of all pools, by the sets of the first: 4 for 8 drives or more, 3 for 6 and 7, 2 for 4 and 5, 1 for 2 and 3
-    default: $(min(4, voters * $drives_in_set / 2))
-  data:                           # data drives of a set
-    default: $(max(1, voters * $drives_in_set - $parity))
+  set_size:                       # drives in an erasure set of the first pool
+    default: $(voters * $drives_in_set)
+  parity:                         # of all pools: 4 for sets of 8 drives or more, 3 for 6 and 7, 2 for 4 and 5, 1 for 2 and 3
+    default: $(min(4, $set_size / 2))
+    most: $(voters * $drives_in_set / 2) # half of a set
+  data:                           # data drives in a set of the first pool
+    default: $($set_size - $parity)
     least: 1
+  readers:                        # replicas that a read needs: all but the parity, and at least half
+    default: $((max(voters * $drives_in_set - $set_size + $data, (voters * $drives_in_set + 1) / 2) + $drives_in_set - 1) / $drives_in_set)
   replication_factor: "$(voters > 16 ? 16 : voters)" # with more drives, they are divided into the largest equal sets of up to 16
   optimize:                       # MINIO_STORAGE_CLASS_OPTIMIZE: is parity raised if drives are offline?
     default: availability
     choices:
       availability: majority      # parity is raised by the number of offline drives, up to half the set
-      capacity: $(max(($data + $drives_in_set - 1) / $drives_in_set, majority)) # parity is fixed: a write needs as many drives as a read, but more than half
+      capacity: $(max($readers, majority)) # parity is fixed: a write needs as many drives as a read, but more than half
 aliases:
   MINIO_STORAGE_CLASS_STANDARD: {parity: $value, prefix: "EC:"}
   MINIO_STORAGE_CLASS_OPTIMIZE: optimize
@@ -57,9 +62,9 @@ assumes:
     effect: with less parity, fewer drives can fail
     source: "minio/minio internal/config/storageclass (EC:4 for 8 drives or more)"
 write: $optimize
-read: $(($data + $drives_in_set - 1) / $drives_in_set)
+read: $readers
 ack: insync                       # a shard on every drive that is online
-rebuild: $(($data + $drives_in_set - 1) / $drives_in_set)
+rebuild: $readers
 copies_apart: sets
 leader: none
 detect: 25s                       # 10 to 30 s: a ping every 10 s, given up after 20 s (internal/grid/connection.go)

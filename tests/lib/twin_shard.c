@@ -1445,6 +1445,16 @@ static enum answer limited_by_returns(const struct shard_facts *s, const struct 
 	return a.reads;
 }
 
+/* After writes on too few replicas to rebuild the data, no more than these stay in sync. */
+static void open_gap_below_rebuild(const struct judging *h, struct basis *b)
+{
+	set down = voters(&b->config) & ~h->v.r.sight.live & ~b->filled;
+
+	for (uint32_t i = 0; i < h->s->n && h->s->sem->returns_without == WITHOUT_WRITES && h->s->sem->min_fragments; i++)
+		if (has(down, i) && size_of(b->write_set & voters(&b->config)) > h->s->sem->min_fragments)
+			b->write_set &= ~only(i);
+}
+
 /* Closes the gaps of replaced members, and of all after a repair. Returns those that are up and still have one. */
 static set close_gaps(const struct judging *h, struct shard_condition *g)
 {
@@ -1991,6 +2001,8 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 	} else {
 		fill_without_writes(h->s, &g->now, &h->sc, sight_of(h));
 	}
+	if (h->answers.writes != ANSWER_NO)
+		open_gap_below_rebuild(h, &g->now);
 	if (h->leads_empty)
 		g->now.filled |= only(h->before.leader);
 	judged.settled = g->now;

@@ -108,8 +108,31 @@ enum answer reads_after_returns(const struct eval *ev, enum answer writes, enum 
 	return reads;
 }
 
+/*
+ * Writes that fewer members took than the data usually needs were coded for fewer (MinIO raises the
+ * parity). How many isn't known, so only as many members stay in sync as can't spare one.
+ */
+static void open_gap_below_rebuild(struct eval *ev)
+{
+	const struct shard_class *k = ev->class;
+	uint32_t in_sync = 0;
+
+	if (!keeps_writes_apart(k) || ev->writes == ANSWER_NO)
+		return;
+	for (uint16_t i = 0; i < k->n; i++)
+		in_sync += (ev->members[i] & MEMBER_IN_SYNC) && member_votes_with_data(ev->members[i]);
+	for (uint16_t i = 0; i < k->n && in_sync > k->sem->min_fragments; i++) {
+		if (!(ev->members[i] & MEMBER_IN_SYNC) || !member_votes_with_data(ev->members[i]) ||
+		    is_live(ev->faults_settled, i))
+			continue;
+		ev->members[i] &= (uint8_t)~(MEMBER_IN_SYNC | MEMBER_LOST_UNFLUSHED);
+		in_sync--;
+	}
+}
+
 void settle_returns(struct eval *ev)
 {
+	open_gap_below_rebuild(ev);
 	for (uint32_t p = 0; p < ev->npending; p++)
 		if (ev->pending_is_safe[p])
 			close_gap(ev, ev->pending_members[p]);

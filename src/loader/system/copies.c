@@ -539,7 +539,7 @@ void set_copies(const struct system_use *u, bool is_list)
 	if (is_set && u->l->errors.count && has_invalid_replicas(b, s))
 		return;
 	if (!is_list) {
-		fix_for_first_shard(u, "parity"); /* all pools of MinIO have that of the first */
+		fix_for_first_shard(u, "set_size"); /* all pools of MinIO have the parity of the first */
 		if (is_set)
 			check_lists(u, &f);
 		return;

@@ -26,6 +26,7 @@ static const struct { const char *system, *name; } late_parameters[] = {
 	{"kafka", "eligible_leader_replicas"}, {"kafka", "replica_lag_time"}, {"kafka", "version"},
 	{"kafka-acks1", "version"}, {"kraft", "kraft_version"},
 	{"minio", "drives"}, {"minio", "drives_in_set"}, {"minio", "parity"},
+	{"minio", "readers"}, {"minio", "set_size"},
 	{"mirrormaker", "cluster"}, {"mirrormaker", "version"}, {"nats-jetstream", "version"},
 	{"pd", "version"},
 	{"postgres-patroni", "confirmed_by"}, {"postgres-patroni", "promotion"},
@@ -80,7 +81,8 @@ static const char *replace_references(struct loader *l, const char *text, const 
 bool uses_parameter(const struct system *s, const char *name)
 {
 	VEC_EACH(p, &s->params) {
-		if (find_reference(p->value.text, name) || find_reference(p->minimum, name))
+		if (find_reference(p->value.text, name) || find_reference(p->minimum, name) ||
+		    find_reference(p->maximum, name))
 			return true;
 		ARRAY_EACH(choice, p->choices, p->nchoices)
 			if (find_reference(choice->text, name))
@@ -108,6 +110,7 @@ static void remove_parameter(struct loader *l, struct system *base, const char *
 			choice->text = replace_references(l, choice->text, name, value);
 		p->value.text = replace_references(l, p->value.text, name, value);
 		p->minimum = replace_references(l, p->minimum, name, value);
+		p->maximum = replace_references(l, p->maximum, name, value);
 	}
 	for (size_t i = 0; i < COUNT_OF(layer->all); i++)
 		layer->all[i].text = replace_references(l, layer->all[i].text, name, value);

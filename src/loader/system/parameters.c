@@ -410,12 +410,12 @@ parameter_list set_parameters(struct loader *l, const parameter_list *own,
 	return params;
 }
 
-/* ---- minimum values ---- */
+/* ---- minimum and maximum values ---- */
 
-bool has_minimum(const parameter_list *params)
+bool has_bounds(const parameter_list *params)
 {
 	for (size_t i = 0; i < params->len; i++)
-		if (params->at[i].is_set && params->at[i].minimum)
+		if (params->at[i].is_set && (params->at[i].minimum || params->at[i].maximum))
 			return true;
 	return false;
 }
@@ -437,24 +437,38 @@ static bool evaluate_number(struct loader *l, const parameter_list *params, cons
 	return true;
 }
 
-void check_minimum_values(struct loader *l, const parameter_list *params,
-                          const struct role_counts *counts)
+/* A minimum or a maximum: its text, its value, and "least" or "most". */
+struct bound { const char *text; int64_t value; const char *word; };
+
+static void report_beyond_bound(struct loader *l, const struct parameter *p, int64_t value,
+                                struct bound bound)
+{
+	CLEANUP(sb_release) struct strbuf sb = {0};
+
+	if (strcmp(p->written, p->name) != 0)
+		sb_addf(&sb, "with '%s', ", p->written);
+	sb_addf(&sb, "'%s' is %lld, but must be at %s %lld", p->name, (long long)value, bound.word,
+	        (long long)bound.value);
+	if (*bound.text == '$' && bound.text[1] != '(')
+		sb_addf(&sb, " ('%s')", bound.text + 1);
+	struct diag *d = error_at(l, BAD_NUMBER, p->value.pos, "%s", sb_text(&sb));
+	if (has_formula(bound.text))
+		add_hint(l, d, "this limit depends on the replicas and on other parameters; "
+		         "'faultline systems NAME' explains it");
+}
+
+void check_bounds(struct loader *l, const parameter_list *params, const struct role_counts *counts)
 {
 	VEC_EACH(p, params) {
-		int64_t value, minimum;
+		int64_t value, bound;
 
-		if (!p->is_set || !p->minimum ||
-		    !evaluate_number(l, params, p->value.text, counts, &value) ||
-		    !evaluate_number(l, params, p->minimum, counts, &minimum) || value >= minimum)
+		if (!p->is_set || (!p->minimum && !p->maximum) ||
+		    !evaluate_number(l, params, p->value.text, counts, &value))
 			continue;
-		CLEANUP(sb_release) struct strbuf sb = {0};
-		if (strcmp(p->written, p->name) != 0)
-			sb_addf(&sb, "with '%s', ", p->written);
-		sb_addf(&sb, "'%s' is %lld, but must be at least %lld", p->name, (long long)value,
-		        (long long)minimum);
-		if (*p->minimum == '$' && p->minimum[1] != '(')
-			sb_addf(&sb, " ('%s')", p->minimum + 1);
-		error_at(l, BAD_NUMBER, p->value.pos, "%s", sb_text(&sb));
+		if (p->minimum && evaluate_number(l, params, p->minimum, counts, &bound) && value < bound)
+			report_beyond_bound(l, p, value, (struct bound){p->minimum, bound, "least"});
+		if (p->maximum && evaluate_number(l, params, p->maximum, counts, &bound) && value > bound)
+			report_beyond_bound(l, p, value, (struct bound){p->maximum, bound, "most"});
 	}
 }
 

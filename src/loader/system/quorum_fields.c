@@ -176,7 +176,7 @@ static bool resolve_for_roles(const struct system_use *u, const struct quorum_so
 	uint32_t n = resolve_quorums(u->l->builder.model, &q->texts, counts,
 	                             &u->l->builder.model->arena, sem, errors);
 
-	check_minimum_values(u->l, &u->params, counts);
+	check_bounds(u->l, &u->params, counts);
 	check_fields_by_roles(u, counts);
 	if (u->l->errors.count == before)
 		report_quorums(u, q, errors, n);
@@ -242,7 +242,7 @@ void resolve_quorum_fields(const struct system_use *u, struct service *s)
 	memcpy(s->set_by, q.set_by, sizeof s->set_by);
 	if (!q.texts.of[QUORUM_ACK])
 		s->set_by[QUORUM_ACK] = s->set_by[QUORUM_WRITE];
-	if (s->nshards && (q.formulas || has_minimum(&u->params)))
+	if (s->nshards && (q.formulas || has_bounds(&u->params)))
 		resolve_by_roles(u, &q, s);
 	else
 		resolve_for_roles(u, &q, &usual_counts);

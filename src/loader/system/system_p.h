@@ -113,7 +113,7 @@ struct parameter {
 	uint32_t nchoices;    /* 0 if any text is allowed */
 	/* choices are versions; a version between them behaves like the one before it */
 	bool versions;
-	const char *minimum;  /* minimum value; NULL if there is none */
+	const char *minimum, *maximum; /* of its value; NULL if there is none */
 	const char *unit;     /* unit of plain numbers, or NULL */
 	/* for a level: the default is the first of these levels that has domains above the replicas */
 	struct text_array above;
@@ -448,11 +448,10 @@ uint32_t count_domains_above(const struct builder *b, const struct service *s,
  */
 unsigned possible_level_above(const struct loader *l, const struct parameter *p,
                               const struct service *s);
-/* Returns whether the service sets a parameter that has a minimum. */
-bool has_minimum(const parameter_list *params);
-/* Reports values below their minimum, for shards with these replicas. */
-void check_minimum_values(struct loader *l, const parameter_list *params,
-                          const struct role_counts *counts);
+/* Returns whether the service sets a parameter that has a minimum or a maximum. */
+bool has_bounds(const parameter_list *params);
+/* Reports values beyond these, for shards with these replicas. */
+void check_bounds(struct loader *l, const parameter_list *params, const struct role_counts *counts);
 
 /* ---- resolve_semantics.c ---- */
 

@@ -111,6 +111,8 @@ static void inherit_properties(const struct system *s, struct parameter *own,
 	}
 	if (!own->minimum)
 		own->minimum = inherited->minimum;
+	if (!own->maximum)
+		own->maximum = inherited->maximum;
 	if (!own->unit)
 		own->unit = inherited->unit;
 	own->late = inherited->late;
