@@ -11,32 +11,59 @@
  * Assigns destinations to classes. Those in different shared domains differ if requirements name
  * these. A destination with domains inside is in a class of its own, because all of these may fail.
  */
-static void classify_destinations(struct destinations *h, const struct service *sv)
+static void classify_destinations(struct model *m, struct destination_classes *ret)
 {
-	const struct model *m = &h->topology->model;
 	CLEANUP(free_pointer) uint64_t *traits = xcalloc(m->ndomains, sizeof(*traits));
-	uint32_t nclasses = 1;
 	CLEANUP(table_release) struct table known = {0};
+	uint32_t *class = arena_alloc(&m->arena, m->ndomains * sizeof(*class));
 
-	if (requires_shared_domains(sv))
+	if (ret->by_shared_domains)
 		for (uint32_t s = 0; s < m->nshared; s++)
 			for (uint32_t i = 0; i < m->shared[s].nmembers; i++)
 				traits[m->shared[s].members[i]] += hash_mix(s + 1);
+	ret->n = 1;
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		const struct domain *dom = &m->domains[d];
 
-		if (h->at_level[dom->level] && has_children(m, d))
+		if (ret->at_level[dom->level] && has_children(m, d))
 			traits[d] += hash_mix((uint64_t)d << 32);
-		h->class[d] = h->class[dom->parent];
+		class[d] = class[dom->parent];
 		if (!traits[d]) {
 			traits[d] = traits[dom->parent];
 			continue;
 		}
 		traits[d] += traits[dom->parent];
-		h->class[d] = table_find_or_add(&known, hash_mix(traits[d]), nclasses);
-		nclasses += h->class[d] == nclasses;
+		class[d] = table_find_or_add(&known, hash_mix(traits[d]), ret->n);
+		ret->n += class[d] == ret->n;
 	}
-	h->best_option = arena_alloc(&h->arena, nclasses * sizeof(*h->best_option));
+	ret->of = class;
+}
+
+static const bool *find_uniform_domains(struct model *m, const uint32_t *class)
+{
+	bool *uniform = arena_alloc(&m->arena, m->ndomains * sizeof(*uniform));
+
+	memset(uniform, true, m->ndomains);
+	for (domain_id d = m->ndomains - 1; d > ROOT; d--)
+		if (!uniform[d] || class[d] != class[m->domains[d].parent])
+			uniform[m->domains[d].parent] = false;
+	return uniform;
+}
+
+static struct destination_classes classes_for(struct bare_topology *t, const struct service *sv,
+                                              const bool *at_level)
+{
+	struct destination_classes new = {.by_shared_domains = requires_shared_domains(sv)};
+
+	VEC_EACH(known, &t->classes)
+		if (known->by_shared_domains == new.by_shared_domains &&
+		    !memcmp(known->at_level, at_level, sizeof(known->at_level)))
+			return *known;
+	memcpy(new.at_level, at_level, sizeof(new.at_level));
+	classify_destinations(&t->model, &new);
+	new.uniform = find_uniform_domains(&t->model, new.of);
+	vec_push(&t->classes, new);
+	return new;
 }
 
 /* ---- the emptiest destinations ---- */
@@ -84,7 +111,7 @@ void destinations_load_changed(struct destinations *h, domain_id d)
 	}
 }
 
-struct destinations *destinations_new(const struct bare_topology *t, const struct service *sv,
+struct destinations *destinations_new(struct bare_topology *t, const struct service *sv,
                                       const bool *at_level, const struct service_machines *machines)
 {
 	struct destinations *h = xcalloc(1, sizeof(*h));
@@ -95,12 +122,10 @@ struct destinations *destinations_new(const struct bare_topology *t, const struc
 	h->excluded = arena_alloc(&h->arena, n * sizeof(*h->excluded));
 	h->last_choice = arena_alloc(&h->arena, n * sizeof(*h->last_choice));
 	h->replicas_inside = arena_alloc(&h->arena, n * sizeof(*h->replicas_inside));
-	h->class = arena_alloc(&h->arena, n * sizeof(*h->class));
 	memcpy(h->at_level, at_level, sizeof(h->at_level));
 	/* a replica in an unknown domain would have no known location */
 	for (domain_id d = 0; d < n; d++)
 		h->excluded[d] = t->gone[d] || t->unknown[d];
-	const struct model *m = &t->model;
 	if (machines) {
 		/* machines that the service can't use are excluded */
 		enum machine_use *uses = machine_uses(machines->machines, machines->service);
@@ -111,12 +136,10 @@ struct destinations *destinations_new(const struct bare_topology *t, const struc
 		}
 		free(uses);
 	}
-	classify_destinations(h, sv);
-	h->uniform = arena_alloc(&h->arena, n * sizeof(*h->uniform));
-	memset(h->uniform, true, n);
-	for (domain_id d = m->ndomains - 1; d > ROOT; d--)
-		if (!h->uniform[d] || h->class[d] != h->class[m->domains[d].parent])
-			h->uniform[m->domains[d].parent] = false;
+	const struct destination_classes classes = classes_for(t, sv, at_level);
+	h->class = classes.of;
+	h->uniform = classes.uniform;
+	h->best_option = arena_alloc(&h->arena, classes.n * sizeof(*h->best_option));
 	return h;
 }
 

@@ -1,41 +1,73 @@
 /* shortage - finds requirements that need more replicas or domains than there are */
+#include <stdlib.h>
+
 #include "analysis/suggest/suggest_p.h"
 #include "model/quorums.h"
 
 /* ---- counting domains ---- */
 
-/*
- * Returns for each domain whether a replica can be there after the moves: it is a destination, or
- * has a replica now. The caller frees the array.
- */
-static bool *find_usable_domains(const struct shard_problem *p)
-{
-	const struct destinations *h = p->destinations;
-	uint32_t n = h->topology->model.ndomains;
-	bool *usable = xcalloc(n, sizeof(*usable));
+/* The domains that a replica can be in after the moves: destinations, and those that have one. */
+struct usable_domains {
+	const struct destinations *destinations;
+	bool *has_replica; /* [domain] */
+};
 
-	for (domain_id d = 1; d < n; d++)
-		usable[d] = !h->excluded[d] && h->at_level[h->topology->model.domains[d].level];
+static struct usable_domains find_usable_domains(const struct shard_problem *p)
+{
+	const struct bare_topology *t = p->destinations->topology;
+	bool *has_replica = xcalloc(t->model.ndomains, sizeof(*has_replica));
+
 	for (uint16_t i = 0; i < p->n; i++)
-		usable[p->places[i]] |= !(h->topology->gone[p->places[i]] & GONE_LOST);
-	return usable;
+		has_replica[p->places[i]] = !(t->gone[p->places[i]] & GONE_LOST);
+	return (struct usable_domains){p->destinations, has_replica};
+}
+
+static void usable_domains_release(struct usable_domains *u)
+{
+	free(u->has_replica);
+}
+
+static bool is_usable(const struct usable_domains *u, domain_id d)
+{
+	const struct destinations *h = u->destinations;
+
+	return u->has_replica[d] ||
+	       (!h->excluded[d] && h->at_level[h->topology->model.domains[d].level]);
 }
 
 /* Counts the domains of a level that replicas can be in. */
 static uint32_t count_usable_domains(const struct shard_problem *p, uint8_t level)
 {
 	const struct model *m = &p->topology->model;
-	CLEANUP(free_pointer) bool *usable = find_usable_domains(p);
-	domain_id last = NO_DOMAIN;
+	CLEANUP(usable_domains_release) struct usable_domains usable = find_usable_domains(p);
 	uint32_t n = 0;
 
-	for (domain_id d = 1; d < m->ndomains; d++) {
-		domain_id around = usable[d] ? domain_at_level(m, d, level) : NO_DOMAIN;
+	for (domain_id d = 1; d < m->ndomains;) {
+		domain_id around = is_usable(&usable, d) ? domain_at_level(m, d, level) : NO_DOMAIN;
 
-		n += around != NO_DOMAIN && around != last;
-		last = around != NO_DOMAIN ? around : last;
+		n += around != NO_DOMAIN;
+		d = around == NO_DOMAIN ? d + 1 : m->domains[around].end;
 	}
 	return n;
+}
+
+/* Returns whether so many usable domains are outside each shared domain, by its size alone. */
+static bool has_plenty_outside(const struct shard_problem *p, uint32_t wanted)
+{
+	const struct model *m = &p->topology->model;
+	CLEANUP(usable_domains_release) struct usable_domains usable = find_usable_domains(p);
+	uint64_t largest = 0, found = 0;
+
+	ARRAY_EACH(shared, m->shared, m->nshared) {
+		uint64_t size = 0;
+
+		ARRAY_EACH(member, shared->members, shared->nmembers)
+			size += m->domains[*member].end - *member;
+		largest = size > largest ? size : largest;
+	}
+	for (domain_id d = 1; d < m->ndomains && found < largest + wanted; d++)
+		found += is_usable(&usable, d);
+	return found == largest + wanted;
 }
 
 static bool has_replica_above(const struct shard_problem *p, uint8_t level)
@@ -158,11 +190,11 @@ static uint32_t largest_shared(const struct shard_problem *p, uint32_t *ret_outs
 {
 	const struct model *m = &p->topology->model;
 	CLEANUP(free_pointer) uint32_t *met = xcalloc(m->ndomains, sizeof(*met));
-	CLEANUP(free_pointer) bool *usable = find_usable_domains(p);
+	CLEANUP(usable_domains_release) struct usable_domains usable = find_usable_domains(p);
 	uint32_t all = 0, most = 0, largest = 0;
 
 	for (domain_id d = 1; d < m->ndomains; d++)
-		all += usable[d];
+		all += is_usable(&usable, d);
 	for (uint32_t s = 0; s < m->nshared; s++) {
 		uint32_t inside = 0;
 
@@ -170,7 +202,7 @@ static uint32_t largest_shared(const struct shard_problem *p, uint32_t *ret_outs
 			domain_id member = m->shared[s].members[i];
 
 			for (domain_id d = member; d < m->domains[member].end; d++) {
-				inside += usable[d] && met[d] != s + 1;
+				inside += is_usable(&usable, d) && met[d] != s + 1;
 				met[d] = s + 1;
 			}
 		}
@@ -202,7 +234,8 @@ static void check_shared(const struct shard_problem *p, const struct survive_goa
 {
 	uint32_t votes = count_votes(p), outside, shared;
 
-	if (!p->topology->model.nshared || !needs_domain_for_each_replica(p))
+	if (!p->topology->model.nshared || has_plenty_outside(p, votes) ||
+	    !needs_domain_for_each_replica(p))
 		return;
 	shared = largest_shared(p, &outside);
 	if (outside < votes)
