@@ -233,7 +233,8 @@ bool move_service_shards(struct state *s, uint32_t service, uint64_t *budget)
 	}
 	forget_visits(s, start, p->shard);
 	p->nvisits -= (size_t)n;
-	replicas_evaluated += n;
+	if (n)
+		replicas_evaluated += n * shard_size(s->model, start); /* most have the same size */
 	*budget -= n / per_visit < *budget ? n / per_visit : *budget;
 	return p->shard == end;
 }

@@ -139,10 +139,9 @@ struct merged {
 	bool too_many;
 };
 
-static void merge_set(struct merged *all, const struct cut_set *set)
+static void merge_set(struct merged *all, const struct cut_set *set, uint64_t hash)
 {
 	size_t bytes = set->size * sizeof(*set->domains);
-	uint64_t hash = hash_bytes(set->domains, bytes);
 
 	TABLE_EACH(at, &all->index, hash) {
 		struct merged_set *known = &all->sets.at[table_value(&all->index, at)];
@@ -157,6 +156,33 @@ static void merge_set(struct merged *all, const struct cut_set *set)
 		return;
 	table_add(&all->index, hash, (uint32_t)all->sets.len);
 	vec_push(&all->sets, (struct merged_set){*set, 1, (uint32_t)all->sets.len});
+}
+
+#define MERGED_AT_ONCE 64u
+
+/*
+ * Millions of sets don't fit into the processor's cache. So several are looked up first, in a loop
+ * whose reads from memory can overlap.
+ */
+static void merge_sets(struct merged *all, const struct cut_set *sets, size_t n)
+{
+	uint64_t hashes[MERGED_AT_ONCE];
+
+	for (size_t first = 0; first < n; first += MERGED_AT_ONCE) {
+		const struct cut_set *some = sets + first;
+		const size_t count = n - first < MERGED_AT_ONCE ? n - first : MERGED_AT_ONCE;
+
+		for (size_t i = 0; i < count; i++)
+			hashes[i] = hash_bytes(some[i].domains, some[i].size * sizeof(place_id));
+		for (size_t i = 0; i < count; i++) {
+			const uint32_t at = table_first(&all->index, hashes[i]);
+
+			if (at != TABLE_END)
+				__builtin_prefetch(&all->sets.at[table_value(&all->index, at)]);
+		}
+		for (size_t i = 0; i < count; i++)
+			merge_set(all, &some[i], hashes[i]);
+	}
 }
 
 static int compare_levels(const void *x, const void *y)
@@ -328,8 +354,7 @@ static void cuts_text(FILE *out, struct analysis *a, const struct cuts_report *r
 				all.complete = cuts.complete;
 			for (size_t i = 0; i < cuts.ncounts; i++)
 				merge_count(&all, &cuts.counts[i]);
-			for (size_t i = 0; i < cuts.nsets; i++)
-				merge_set(&all, &cuts.sets[i]);
+			merge_sets(&all, cuts.sets, cuts.nsets);
 		}
 		if (all.shards)
 			print_service_cuts(out, r, s, &all);

@@ -58,6 +58,8 @@ uint32_t list_containing_places(const struct batch_planner *p, domain_id d, uint
 	}
 }
 
+#define LOOK_AHEAD 8u /* shards */
+
 uint32_t next_shard_in(struct shard_cursor *c)
 {
 	const struct model *m = c->p->m;
@@ -71,6 +73,12 @@ uint32_t next_shard_in(struct shard_cursor *c)
 		domain_id d = domains[c->nvisited++];
 		c->at = on->first[d];
 		c->end = on->first[m->domains[d].end];
+	}
+	/* the shards of a place are spread over all memory, so the next ones are fetched in advance */
+	if (c->end - c->at > 2 * LOOK_AHEAD) {
+		__builtin_prefetch(&m->first_replica[on->shards[c->at + 2 * LOOK_AHEAD]]);
+		__builtin_prefetch(&c->p->a->of_shard[on->shards[c->at + 2 * LOOK_AHEAD]]);
+		__builtin_prefetch(shard_places(m, on->shards[c->at + LOOK_AHEAD]));
 	}
 	return on->shards[c->at++];
 }

@@ -171,7 +171,7 @@ static void ten_times_the_services__are_about_ten_times_the_work(void **state)
 
 /* Evaluated replicas, which take less than a tenth of a second. */
 #define MOST_BETWEEN_CHECKS ((uint64_t)1 << 20)
-#define MOST_TO_VERIFY_BATCHES ((uint64_t)5 << 20)
+#define MOST_TO_VERIFY_BATCHES ((uint64_t)3 << 20)
 
 static struct {
 	uint64_t interrupt_at; /* value of replicas_evaluated */
