@@ -7,7 +7,7 @@
 
 duration accepted_pause(const struct service *sv)
 {
-	return sv->rto.set ? sv->rto.limit : NOTICED - 1;
+	return sv->rto.set ? sv->rto.limit : duration_max(NOTICED - 1, sv->sem.switchover);
 }
 
 /*

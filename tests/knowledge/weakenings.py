@@ -49,6 +49,8 @@ TOOLS = {
                     named=(("members", r'"(?:host|name)": "(.+?)"', '"{}"'),)),
     "mysql": Tool(SQL_ERROR, words=(r"\b(ONLINE|RECOVERING|UNREACHABLE)\b",), labels=("MEMBER_STATE",)),
     "nats": Tool(required=".", states="current", counted=("account_details", "stream_detail")),
+    "nomad": Tool("Error: unexpected EOF", "members", words=(r" (alive|failed|left) ",), labels=("Status",),
+                  named=((r"^.* 4648 .*\n", r"(\S+) +4648", "{}:4647"),)),
     "patroni": Tool(**{**ETCD, "states": "state role"}),
     "postgres": Tool(words=(r"\| (streaming|a?sync|quorum|[tf])\b",), labels=("sync_state",)),
     "rabbitmq": Tool(CURL_ERROR, ".", "running type", "online members"),
@@ -56,6 +58,7 @@ TOOLS = {
     "sentinel": Tool(REDIS_ERROR, ".", words=(r"^flags\n(\w+)",), labels=("flags",)),
     "tikv": Tool("Failed to get: [500] timeout", "stores|regions|health", "state_name health", "peers",
                  counted=("stores", "regions"), named=(("members", r'"name": "(.+?)"', '"{}"'),)),
+    "vault": Tool(states="Healthy Status"),
     "zookeeper": Tool(required=".", named=((r"^server\.\d.*\n", r"=([^:]+)", r"^state-{}\.txt"),)),
 }
 

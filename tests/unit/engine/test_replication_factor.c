@@ -265,6 +265,19 @@ static struct worst worst_of(const struct model *m, const struct state *s)
 	return w;
 }
 
+/* With `new_writes: elsewhere`, the best placement takes the writes, after the detection if any. */
+static void redirect_writes(const struct model *full, const struct state *s, duration pause, struct worst *all)
+{
+	const struct semantics *sem = shard_semantics(full, 0);
+
+	for (uint32_t g = 0; sem->writes_elsewhere && all->writes == ANSWER_NO && g < full->nshards; g++) {
+		if (state_outcome(s, g)->writes == ANSWER_NO)
+			continue;
+		all->writes = state_outcome(s, g)->writes;
+		all->rto = pause ? sem->detect : 0;
+	}
+}
+
 static void compare_steps(uint64_t seed, uint32_t *ret_met)
 {
 	struct rng r = rng_seeded(seed);
@@ -289,6 +302,7 @@ static void compare_steps(uint64_t seed, uint32_t *ret_met)
 		state_step(y, &on_y.at[0], NULL);
 		struct worst one = worst_of(compact, x), all = worst_of(full, y);
 
+		redirect_writes(full, y, one.rto, &all);
 		ret_met[one.writes]++;
 		const struct repair_result *repairs = state_repair_result(x);
 		ret_met[ANSWERS] += repairs && repairs->nreplicas && !repairs->replicas[0].wait;
