@@ -26,6 +26,7 @@ struct missing_votes {
 	bool has_only_backups; /* all of those are backups */
 	bool cut; /* some replicas are up but unreachable */
 	place_list up, down;
+	uint32_t ncut; /* of `down`: those that are only unreachable */
 };
 
 /* Returns whether there is another cause than missing votes. */
@@ -59,6 +60,7 @@ static bool find_missing_votes(const struct shard_why *w, struct missing_votes *
 			vec_push(&ret->up, r->place);
 		else
 			vec_push(&ret->down, r->place);
+		ret->ncut += r->cut_off;
 	}
 	ret->need = t->need;
 	ret->of = t->of;
@@ -130,7 +132,10 @@ static void add_cure(struct strbuf *sb, const struct model *m, const struct miss
 	if (missing > 1 && missing < l->down.len)
 		sb_addf(sb, "%zu of ", missing);
 	add_place_list(sb, m, &l->down, missing == 1 ? " or " : " and ");
-	sb_addf(sb, " %s back.", is_or_are(missing));
+	if (l->ncut == l->down.len)
+		sb_add(sb, " can be reached again.");
+	else
+		sb_addf(sb, " %s %s.", is_or_are(missing), l->ncut ? "up and can be reached" : "back");
 }
 
 static bool begins_with(const char *text, const struct model *m, place_id p)
@@ -279,6 +284,10 @@ static void add_loss_of_running(struct strbuf *sb, const struct shard_why *w, ui
 	sb_add(sb, final ? " for good" : "");
 	if (o->data == DATA_BACKUP)
 		sb_add(sb, ": only a backup was left");
+	else if (o->data == DATA_RECENT_LOST && w->sides_met)
+		sb_add(sb, ": the split brain ended, and only one side's writes were kept");
+	else if (o->data == DATA_RECENT_LOST && w->side_stopped_writing)
+		sb_add(sb, ": one side of the split brain stopped, and its writes were discarded");
 	else if (w->leader_lagged && shards == 1 && o->leader < shard_size(m, w->shard))
 		sb_add_phrase(sb, m, ": {place %u} was behind when it took over",
 		              shard_places(m, w->shard)[o->leader]);

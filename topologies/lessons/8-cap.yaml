@@ -32,9 +32,9 @@ lesson:
       everybody, but each side misses the writes of the other: it chose A.
     questions: [writes in east, reads in east, writes in west, reads in west]
   - say: >-
-      No design gets four times "yes". The west can't know about a write in the east, so it must
-      refuse or risk an old answer. That is the CAP theorem. The catalog chose C for writes, and A
-      for reads.
+      No design can answer "yes" to all four questions. The west can't know about a write in the
+      east, so it must refuse or risk an old answer. That is the CAP theorem. The catalog chose C for
+      writes, and A for reads.
   - say: >-
       Why is the cart "SPLIT BRAIN", and yet "safe"? A split brain means that both sides accept
       writes. Most databases must then throw one side's writes away. The cart is built to merge
