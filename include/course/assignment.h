@@ -19,6 +19,7 @@ struct assignment {
 	const struct model *model;   /* has an exercise */
 	struct yaml_tree tree;
 	const struct yaml_node *root;
+	const struct yaml_node *solution; /* the choices for each service, or NULL */
 };
 
 /*

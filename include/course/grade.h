@@ -30,6 +30,12 @@ struct graded_criterion {
 	const char *actions; /* that show this failure, or NULL */
 };
 
+/* A setting that the answer deleted, and the value of the starting file that is used for it. */
+struct kept_setting {
+	const char *key; /* "db.system" */
+	const char *value;
+};
+
 struct grade {
 	const char *file;
 	enum grade_result result;
@@ -37,6 +43,7 @@ struct grade {
 	uint32_t nmet;
 	struct diag_list errors;      /* why it is invalid, with positions in the answer */
 	VEC(const char *) ignored;    /* changes that had no effect: "topology", "db.survive" */
+	VEC(struct kept_setting) kept;
 	struct arena arena;
 };
 typedef VEC(struct grade) grade_list;
@@ -45,12 +52,16 @@ typedef VEC(struct grade) grade_list;
 struct grade grade_answer(const struct assignment *a, const struct source *answer);
 /* The grade of a file that can't be read. */
 struct grade grade_unreadable(const struct assignment *a, const char *file, const char *why);
+/* Grades the solution in the exercise, which must have one. Errors have positions in that file. */
+struct grade grade_solution(const struct assignment *a);
 void grade_release(struct grade *g);
 
 /* ---- grade_report.c ---- */
 
 /* Prints what a student needs: each requirement, and the failure that breaks it. */
 void print_grade(FILE *out, const struct assignment *a, const struct grade *g);
+/* Prints the solution in the exercise, and its grade. */
+void print_solution(FILE *out, const struct assignment *a, const struct grade *g);
 /* Prints a row for each answer. */
 void print_grades(FILE *out, const struct assignment *a, const grade_list *all, enum format format);
 

@@ -39,5 +39,20 @@ void answered_text_release(struct answered_text *t);
 /* Lists what the answer changes besides its choices. */
 void find_ignored_changes(struct grade *g, const struct assignment *a,
                           const struct yaml_node *answer);
+/* Lists the settings that the answer deleted. */
+void find_kept_settings(struct grade *g, const struct assignment *a,
+                        const struct yaml_node *answer);
+
+/* ---- solution.c ---- */
+
+/* Reports the keys of the solution that students can't set. */
+void check_solution_keys(const struct assignment *a, struct diag_list *errors);
+/* Adds the solution as sanitized lines of YAML. It must be a valid answer. */
+void sb_add_solution(struct strbuf *sb, const struct assignment *a);
+
+/* ---- task_text.c ---- */
+
+/* Returns whether the starting file would reveal the solution. */
+bool reveals_solution(const struct assignment *a);
 
 #endif

@@ -46,16 +46,12 @@ static void hint_allowed(struct diag_list *errors, struct diag *d,
 	diag_hint(errors, d, "choose %s", sb_text(&list));
 }
 
-/* A key that the starting file sets must stay, because its default may not be allowed. */
-static void check_setting(const struct allowed_setting *setting, const struct yaml_node *start,
-                          const struct yaml_node *answer, struct diag_list *errors)
+static void check_setting(const struct allowed_setting *setting, const struct yaml_node *answer,
+                          struct diag_list *errors)
 {
 	const struct yaml_node *value = yaml_get(answer, setting->key);
 
-	if (!value && yaml_get(start, setting->key))
-		hint_allowed(errors, answer_error(errors, answer->pos, "'%s' is missing", setting->key),
-		             &setting->values);
-	else if (value && !is_allowed(&setting->values, value))
+	if (value && !is_allowed(&setting->values, value))
 		hint_allowed(errors, answer_error(errors, value->pos,
 		                                  "the exercise doesn't allow this value of '%s'",
 		                                  setting->key), &setting->values);
@@ -119,7 +115,7 @@ static void check_service(const struct assignment *a, const struct exercise_serv
 	}
 	check_repeated_keys(assigned, service, errors);
 	ARRAY_EACH(setting, assigned->settings, assigned->nsettings)
-		check_setting(setting, service_node(a->root, a->model, assigned->service), service, errors);
+		check_setting(setting, service, errors);
 	if (!replicas || replicas->kind != YAML_LIST || !replicas->first) {
 		answer_error(errors, replicas ? replicas->pos : service->pos,
 		             "'%s' needs a list of machines, such as 'replicas: [a1, b1]'", name);

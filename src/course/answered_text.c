@@ -75,6 +75,21 @@ static void write_replica(struct answered_text *t, const struct yaml_node *repli
 	sb_add(&t->text, "},");
 }
 
+/* A deleted key keeps its starting value, because the exercise may not allow its default. */
+static void write_setting(struct answered_text *t, const char *key, const struct yaml_node *start,
+                          const struct yaml_node *answer)
+{
+	const struct yaml_node *chosen = yaml_get(answer, key), *initial = yaml_get(start, key);
+
+	if (chosen) {
+		write_choice(t, key, chosen);
+	} else if (initial) {
+		struct yaml_node kept = {.text = initial->text, .pos = answer->pos};
+
+		write_choice(t, key, &kept);
+	}
+}
+
 static void write_assigned_service(struct answered_text *t, const struct exercise_service *assigned,
                                    const struct yaml_node *start, const struct yaml_node *answer)
 {
@@ -89,8 +104,7 @@ static void write_assigned_service(struct answered_text *t, const struct exercis
 		sb_add(&t->text, ", ");
 	}
 	ARRAY_EACH(setting, assigned->settings, assigned->nsettings)
-		if (yaml_get(answer, setting->key))
-			write_choice(t, setting->key, yaml_get(answer, setting->key));
+		write_setting(t, setting->key, start, answer);
 	continue_in_next_line(t, replicas->pos);
 	sb_add(&t->text, "replicas: [");
 	YAML_EACH(replica, replicas)

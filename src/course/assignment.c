@@ -58,6 +58,11 @@ bool assignment_open(struct assignment *a, struct diag_list *diags)
 		             "an exercise must be a single file: remove 'include' and 'from'");
 		return false;
 	}
+	a->solution = yaml_path(a->root, "exercise.solution");
+	if (reveals_solution(a))
+		answer_error(diags, a->solution->pos,
+		             "--start couldn't leave out this solution: write it inside 'exercise', and "
+		             "begin each top-level key in the first column");
 	check_assigned_services(a, diags);
 	check_requirements(a->model, diags);
 	if (!diags->errors)

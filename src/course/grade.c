@@ -268,6 +268,15 @@ static void grade_choices(struct grade *g, const struct assignment *a,
 	model_free(m);
 }
 
+static void check_and_grade(struct grade *g, const struct assignment *a,
+                            const struct yaml_node *answer)
+{
+	find_kept_settings(g, a, answer);
+	check_choices(a, answer, &g->errors);
+	if (!g->errors.errors)
+		grade_choices(g, a, answer);
+}
+
 /* Returns the only document of an answer, or NULL after an error. */
 static const struct yaml_node *find_answer(struct grade *g, const struct assignment *a,
                                            const struct yaml_tree *tree)
@@ -316,9 +325,21 @@ struct grade grade_answer(const struct assignment *a, const struct source *answe
 	if (!root)
 		return g;
 	find_ignored_changes(&g, a, root);
-	check_choices(a, root, &g.errors);
-	if (!g.errors.errors)
-		grade_choices(&g, a, root);
+	check_and_grade(&g, a, root);
+	return g;
+}
+
+struct grade grade_solution(const struct assignment *a)
+{
+	struct grade g = begin_grade(a, a->source->name);
+	const struct yaml_node key = {
+		.kind = YAML_TEXT, .text = "services", .len = sizeof("services") - 1, .value = a->solution};
+	const struct yaml_node answer = {.kind = YAML_MAPPING, .pos = a->solution->pos, .first = &key};
+
+	check_solution_keys(a, &g.errors);
+	check_and_grade(&g, a, &answer);
+	VEC_EACH(c, &g.criteria)
+		c->actions = NULL; /* there is no file with this placement to try them on */
 	return g;
 }
 
@@ -334,5 +355,5 @@ void grade_release(struct grade *g)
 {
 	diag_release(&g->errors);
 	arena_release(&g->arena);
-	free_all(g->criteria.at, g->ignored.at);
+	free_all(g->criteria.at, g->ignored.at, g->kept.at);
 }

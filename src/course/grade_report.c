@@ -3,7 +3,7 @@
 
 #include "base/prose.h"
 #include "base/text.h"
-#include "course/grade.h"
+#include "course/answer_p.h"
 #include "report/columns.h"
 #include "words/phrases.h"
 
@@ -71,6 +71,18 @@ static void add_ignored(struct strbuf *sb, const struct grade *g)
 	sb_add_paragraphs(sb, "Note: ", sb_text(&text));
 }
 
+static void add_kept_settings(struct strbuf *sb, const struct grade *g)
+{
+	VEC_EACH(kept, &g->kept) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		sb_addf(&text, "%s is missing, so the grade uses '%s', as in the starting file. 'whatif' "
+		        "and the explorer use its default, and may disagree.", kept->key, kept->value);
+		sb_addc(sb, '\n');
+		sb_add_paragraphs(sb, "Note: ", sb_text(&text));
+	}
+}
+
 void print_grade(FILE *out, const struct assignment *a, const struct grade *g)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
@@ -86,9 +98,30 @@ void print_grade(FILE *out, const struct assignment *a, const struct grade *g)
 			add_criterion(&sb, g, c);
 	}
 	add_ignored(&sb, g);
+	add_kept_settings(&sb, g);
 	if (g->result == GRADE_FAILED && hint) {
 		sb_addc(&sb, '\n');
 		sb_add_paragraphs(&sb, "Hint: ", hint);
+	}
+	fputs(sb_text(&sb), out);
+}
+
+/* ---- the solution, for the teacher ---- */
+
+void print_solution(FILE *out, const struct assignment *a, const struct grade *g)
+{
+	CLEANUP(sb_release) struct strbuf sb = {0};
+
+	if (g->result == GRADE_INVALID) {
+		sb_add(&sb, "The solution can't be graded:\n");
+		add_errors(&sb, g);
+	} else {
+		sb_add(&sb, "Solution (others may pass, too):\n");
+		sb_add_solution(&sb, a);
+		sb_addf(&sb, "\nIt meets %u of %zu requirements:\n", g->nmet, g->criteria.len);
+		VEC_EACH(c, &g->criteria)
+			add_criterion(&sb, g, c);
+		add_kept_settings(&sb, g);
 	}
 	fputs(sb_text(&sb), out);
 }
@@ -135,6 +168,8 @@ static void add_grade_row(struct rows_out *rows, const struct assignment *a, con
 	add_problems(&problems, g, rows->format == FORMAT_TEXT ? 1 : SIZE_MAX);
 	VEC_EACH(key, &g->ignored)
 		sb_addf(&ignored, "%s%s", ignored.len ? " " : "", *key);
+	VEC_EACH(kept, &g->kept)
+		sb_addf(&ignored, "%s%s", ignored.len ? " " : "", kept->key);
 	rows_add(rows, NULL, "%s, %s, %s, %u, %zu, ?%s, ?%s", g->file, a->name, result_names[g->result],
 	         g->nmet, g->criteria.len, sb_text(&ignored), sb_text(&problems));
 }
@@ -168,6 +203,8 @@ static void write_grade(struct json *j, const struct grade *g)
 	json_open_array(j, "ignored");
 	VEC_EACH(key, &g->ignored)
 		json_text(j, NULL, *key);
+	VEC_EACH(kept, &g->kept)
+		json_text(j, NULL, kept->key);
 	json_close(j);
 	json_close(j);
 }

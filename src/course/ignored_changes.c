@@ -84,3 +84,32 @@ void find_ignored_changes(struct grade *g, const struct assignment *a,
 			.service = str_text(m->strings, m->services[s].name),
 			.assigned = assigned_service(m, s)});
 }
+
+static void note_kept_setting(struct grade *g, const struct model *m, uint32_t service,
+                              const char *key, const struct yaml_node *initial)
+{
+	struct strbuf name = {0}, value = {0};
+
+	sb_addf(&name, "%s.", str_text(m->strings, m->services[service].name));
+	sb_add_clean(&name, key, strlen(key));
+	sb_add_clean(&value, initial->text, initial->len);
+	vec_push(&g->kept, (struct kept_setting){.key = sb_to_arena(&name, &g->arena),
+	                                         .value = sb_to_arena(&value, &g->arena)});
+}
+
+void find_kept_settings(struct grade *g, const struct assignment *a, const struct yaml_node *answer)
+{
+	const struct model *m = a->model;
+
+	ARRAY_EACH(assigned, m->exercise->services, m->exercise->nservices) {
+		const struct yaml_node *start = service_node(a->root, m, assigned->service);
+		const struct yaml_node *chosen = service_node(answer, m, assigned->service);
+
+		ARRAY_EACH(setting, assigned->settings, assigned->nsettings) {
+			const struct yaml_node *initial = yaml_get(start, setting->key);
+
+			if (initial && chosen && !yaml_get(chosen, setting->key))
+				note_kept_setting(g, m, assigned->service, setting->key, initial);
+		}
+	}
+}

@@ -5,6 +5,7 @@
 
 #include "base/prose.h"
 #include "base/text.h"
+#include "course/answer_p.h"
 #include "words/phrases.h"
 
 enum { TASK_WIDTH = 78 }; /* leaves room for the sign of a comment */
@@ -77,9 +78,20 @@ struct line_range { uint32_t first, end; };
 static struct line_range find_exercise_lines(const struct assignment *a)
 {
 	YAML_EACH(key, a->root)
-		if (yaml_is(key, "exercise") && key->pos.col == 1)
+		if (yaml_is(key, "exercise") && key->pos.col == 1 &&
+		    (!key->next || key->next->pos.col == 1))
 			return (struct line_range){key->pos.line, key->next ? key->next->pos.line : UINT32_MAX};
 	return (struct line_range){0};
+}
+
+bool reveals_solution(const struct assignment *a)
+{
+	struct line_range skipped = find_exercise_lines(a);
+
+	YAML_EACH(service, a->solution)
+		if (service->pos.line < skipped.first || service->pos.line >= skipped.end)
+			return true;
+	return false;
 }
 
 /* Without the section `exercise`, nobody can mistake an answer for the exercise. */

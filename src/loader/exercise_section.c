@@ -123,11 +123,21 @@ static void read_assigned_services(struct loader *l, void *target, const struct 
 	}
 }
 
-RECORD(exercise, "a mapping of task, hint, max_machines and services", NULL,
+/* A solution is an answer, so it is read when it is graded. */
+static void skip_solution(struct loader *l, void *target, const struct field *field)
+{
+	(void)target;
+	(void)field;
+	ENTRIES_EACH(e, l, "a mapping from services to their replicas and settings")
+		events_skip(l->events);
+}
+
+RECORD(exercise, "a mapping of task, hint, max_machines, services and solution", NULL,
 	{"task", read_setting, offsetof(struct exercise_draft, task)},
 	{"hint", read_setting, offsetof(struct exercise_draft, hint)},
 	{"max_machines", read_setting, offsetof(struct exercise_draft, max_machines)},
-	{"services", read_assigned_services, 0});
+	{"services", read_assigned_services, 0},
+	{"solution", skip_solution, 0});
 
 void read_exercise(struct loader *l)
 {

@@ -10,16 +10,7 @@ from program import Miss, check_text
 
 Case = namedtuple("Case", "name why check")
 
-# Changes to the starting file: each replaces the first occurrence of a text.
-SOLUTIONS = {
-    "e1": [("[a1, a2, a3]      #", "[a1, b2, c3] #")],
-    "e2": [("[a1, b1, c1]", "[a1, b2, c2]")],
-    "e3": [("[c1, a1, b1]", "[a1, a2, b1, b2, c1]")],
-    "e4": [("system: active-passive", "system: consensus"), ("[e1, w1]", "[e1, w1, {at: c1, role: witness}]")],
-    "e5": [("checks: standard", "checks: fast"), ("ttl: 300s", "ttl: 30s"), ("[us2, us3, eu2]", "[us2, eu2, as1]")],
-    "e6": [("system: backup", "system: consensus"), ("[v1, p1]", "[p1, p2, f1, f2, l1]"),
-           ("system: backup", "system: primary-standby\n    failover: auto"), ("[v2, p2]", "[p3, v1]")],
-}
+EXERCISES = ["e1", "e2", "e3", "e4", "e5", "e6"]
 
 # Honest mistakes: changes to the solution, and the only requirement that they miss.
 NEAR_MISSES = [
@@ -49,6 +40,21 @@ def starting_file(program, exercise):
     return program.run("lesson", exercise, "--start", "-")[1]
 
 
+def solved(program, exercise):
+    """Copies the solution that --notes prints into the starting file."""
+    status, notes, _ = program.run("lesson", exercise, "--notes")
+    solution = re.search(r"(?m)^Solution.*\n((  .*\n)+)", notes)
+    if status or not solution:
+        raise Miss("the notes have no solution that passes")
+    text = starting_file(program, exercise)
+    for service, lines in re.findall(r"(?m)^(  \S+\n)((?:    .*\n)+)", solution[1]):
+        old = re.search(rf"(?m)^{service}((    .*\n)+)", text)
+        keys = tuple(re.findall(r"(?m)^    \w+:", lines))
+        others = [line for line in old[1].splitlines(True) if not line.startswith(keys)]
+        text = text.replace(old[0], service + lines + "".join(others))
+    return text
+
+
 def grade(program, exercise, files):
     """Grades texts as one directory. Returns the answers by name."""
     for name, text in files.items():
@@ -76,11 +82,12 @@ def solve(exercise):
             status, shown, _ = program.run(*command.split())
             check_text(shown, ["^(outage|split brain|data loss|data offline|pause)"], [])
         with open(path, encoding="utf-8") as file:
-            program.write(path, changed(file.read(), SOLUTIONS[exercise]))
+            check_text(file.read() + output + program.run("lesson", exercise)[1], [], ["(?i)solution"])
+        program.write(path, solved(program, exercise))
         if program.run("lesson", exercise, "--start")[0] != 2:
             raise Miss("--start overwrites an answer")
         status, output, _ = program.run("lesson", exercise, "--grade")
-        check_text(output, ["^passed"], ["MISSED", "ignored"])
+        check_text(output, ["^passed"], ["MISSED", "Note:"])
         if status or program.run("check", path)[0]:
             raise Miss("the solution doesn't pass both --grade and check")
     return Case(f"exercise-{exercise}-solved", "A student starts, fails, edits and passes.", check)
@@ -88,7 +95,7 @@ def solve(exercise):
 
 def near_misses(program):
     for i, (exercise, old, new, wanted) in enumerate(NEAR_MISSES):
-        text = changed(starting_file(program, exercise), SOLUTIONS[exercise] + [(old, new)])
+        text = changed(solved(program, exercise), [(old, new)])
         path = program.write(f"{i}.yaml", text)
         answer = json.loads(program.run("lesson", exercise, "--grade", path, "-f", "json")[1])["answers"][0]
         if len(missed(answer)) != bool(wanted) or (wanted and wanted not in missed(answer)[0]):
@@ -96,9 +103,20 @@ def near_misses(program):
 
 
 def useless_witness(program):
-    text = changed(starting_file(program, "e4"), SOLUTIONS["e4"][1:])
+    text = changed(solved(program, "e4"), [("system: consensus", "system: active-passive")])
     output = program.run("lesson", "e4", "--grade", program.write("witness.yaml", text))[1]
     check_text(" ".join(output.split()), ["^failed", "The vote of c1 has no effect"], [])
+
+
+def deleted_setting(program):
+    answer = changed(solved(program, "e4"), [("    failover: auto\n", "")])
+    output = program.run("lesson", "e4", "--grade", program.write("short.yaml", answer))[1]
+    check_text(output, ["^passed", "Note: tickets.failover is missing, so the grade uses 'auto'"], [])
+    check_text(program.run("lesson", "e4", "--grade", "short.yaml", "-f", "csv")[1], ["passed,4,4,tickets.failover"], [])
+    # The default system has a majority, and would pass.
+    answers = grade(program, "e4", {"default": changed(answer, [("    system: consensus\n", "")])})
+    if answers["default"]["result"] != "failed" or answers["default"]["ignored"] != ["tickets.system", "tickets.failover"]:
+        raise Miss("a deleted system isn't that of the starting file")
 
 
 def without_effect(start):
@@ -113,6 +131,8 @@ def without_effect(start):
     scattered = "topology: {%s}\n" % ", ".join(f"z-{m}: [{m}]" for m in sorted(set(machines)))
     return {
         "no-requirements": remove("survive|rpo|rto"),
+        "no-system": remove("system"),
+        "no-settings": remove("system|failover|health_checks|ttl"),
         "no-needs-or-survive": remove("needs|survive"),
         "weaker-requirements": re.sub(r"survive: .*", "survive: [machine]", start),
         "moved-machines": re.sub(r"(?m)^topology:\n(  .*\n)+", scattered, start),
@@ -160,14 +180,13 @@ def forbidden(start):
 def cheat(exercise):
     def check(program):
         start = starting_file(program, exercise)
-        program.write("solution.yaml", changed(start, SOLUTIONS[exercise]))
+        program.write("solution.yaml", solved(program, exercise))
         for folder in ".", exercise:
             program.write(f"{folder}/.faultline.yaml", "ignore: [FL2, FL3]\n")
         ignored, invalid = without_effect(start), forbidden(start)
         systems = {"other-system": re.sub(r"(?m)^    system: .*", "    system: load-balancer", start),
                    "own-system": re.sub(r"(?m)^    system: .*", "    system: own", start)
-                   + "systems: {own: {like: stateless}}\n",
-                   "no-system": re.sub(r"(?m)^    system: .*\n", "", start)}
+                   + "systems: {own: {like: stateless}}\n"}
         (invalid if "'system' of" in start else ignored).update(systems)
         answers = grade(program, exercise, {"start": start, **ignored, **invalid})
         for name in ignored:
@@ -183,7 +202,7 @@ def cheat(exercise):
 
 def a_class(program):
     start = starting_file(program, "e1")
-    solution = changed(start, SOLUTIONS["e1"])
+    solution = solved(program, "e1")
     laughs = "a0: &a0 [x, x]\n" + "".join(f"a{i}: &a{i} [*a{i - 1}, *a{i - 1}]\n" for i in range(1, 20))
     files = {"ada/answer.yaml": solution, "bob.YML": start, "=sum.yaml": "", "binary.yaml": "\0\1\2\xff",
              "deep.yaml": "[" * 100000, "huge.yaml": solution + "#" * 2000000, "laughs.yaml": solution + laughs,
@@ -242,16 +261,43 @@ def own_exercise(program):
         check_text(output + errors, [r"own.yaml:\d+:\d+", message], [])
 
 
+def own_solution(program):
+    def with_solution(solution):
+        return OWN.replace("levels:", f"  solution: {solution}\nlevels:")
+
+    right = "{db: {replicas: [r1/n, r2/n, r3/n]}}"
+    for text, wanted_status, message in (
+            (OWN, 0, "has no 'solution'"),
+            (with_solution(right), 0, "meets 1 of 1"),
+            (with_solution(right) + "lesson: [{say: Welcome.}]\n", 0, "(?s)Welcome.*meets 1 of 1"),
+            (with_solution("{db: {replicas: [r1/n]}}"), 1, "MISSED"),
+            (with_solution("{db: {replicas: [r9/n]}}"), 1, r"own.yaml:6:\d+: .*r9"),
+            (with_solution("{db: {replicas: [r1/n], read: 1}}"), 1, r"own.yaml:6:\d+: students can't set"),
+            (with_solution("{bd: {}}"), 1, "can't change this service"),
+            (with_solution("{db: [r1/n]}"), 1, "'db' is missing"),
+            (with_solution(""), 1, "'db' is missing")):
+        status, output, _ = program.run("lesson", program.write("own.yaml", text), "--notes")
+        check_text(output, [message], ["See: "])
+        if status != wanted_status:
+            raise Miss(f"/{message}/ comes with status {status}")
+    indented = re.sub(r"(?m)^(?=.)", " ", with_solution(right))
+    for text in indented, f"x-key: &key {right}\n" + with_solution("*key"):
+        _, output, errors = program.run("lesson", program.write("own.yaml", text), "--start", "-")
+        check_text(output + errors, ["couldn't leave out this solution"], ["Requirements"])
+
+
 def all_are_solved(program):
-    if re.findall(r"(?m)^  (e\d+) ", program.run("lesson")[1]) != list(SOLUTIONS):
+    if re.findall(r"(?m)^  (e\d+) ", program.run("lesson")[1]) != EXERCISES:
         raise Miss("the list has other exercises than those with a solution")
     if len(program.run("lesson")[1].splitlines()) > 23:
         raise Miss("the list and a prompt don't fit into 24 rows")
 
 
-CASES = [solve(exercise) for exercise in SOLUTIONS] + [cheat(exercise) for exercise in SOLUTIONS] + [
+CASES = [solve(exercise) for exercise in EXERCISES] + [cheat(exercise) for exercise in EXERCISES] + [
     Case("exercise-near-misses", "Each requirement is graded by itself.", near_misses),
     Case("exercise-witness", "A witness that isn't asked must not seem to help.", useless_witness),
+    Case("exercise-deleted-setting", "A deleted key keeps its starting value, not its default.", deleted_setting),
+    Case("exercise-own-solution", "A teacher's solution is graded, and never handed out.", own_solution),
     Case("exercise-class", "One broken answer doesn't stop the grading of a directory.", a_class),
     Case("exercise-own", "A teacher writes an exercise as one file, and is told about mistakes in it.", own_exercise),
     Case("exercise-list", "Each exercise has a tested solution.", all_are_solved),

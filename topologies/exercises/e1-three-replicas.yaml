@@ -22,3 +22,5 @@ exercise:
   max_machines: 3
   services:
     db: {}
+  solution:
+    db: {replicas: [a1, b2, c3]}

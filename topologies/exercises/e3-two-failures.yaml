@@ -30,3 +30,5 @@ exercise:
   max_machines: 5
   services:
     db: {max_write_latency: 5ms}
+  solution:
+    db: {replicas: [a1, a2, b1, b2, c1]}

@@ -34,3 +34,8 @@ exercise:
         failover: [auto, manual]
       roles: [witness]
       runs_after: [isolate east, isolate west]
+  solution:
+    tickets:
+      system: consensus
+      failover: auto
+      replicas: [e1, w1, {at: c1, role: witness}]

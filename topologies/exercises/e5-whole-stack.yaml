@@ -36,3 +36,6 @@ exercise:
         health_checks: [standard, fast]
         ttl: [30s, 60s, 300s]
     db: {}
+  solution:
+    website: {health_checks: fast, ttl: 30s, replicas: [us1, eu1]}
+    db: {replicas: [us2, eu2, as1]}

@@ -50,3 +50,6 @@ exercise:
         system: [backup, primary-standby, multi-master, consensus]
         failover: [auto, manual]
       max_write_latency: 2ms
+  solution:
+    payments: {system: consensus, replicas: [p1, p2, f1, f2, l1]}
+    carts: {system: primary-standby, failover: auto, replicas: [p3, v1]}

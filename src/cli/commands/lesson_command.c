@@ -17,7 +17,7 @@ static const struct option_row lesson_options[] = {
 	OPTION_ROW('p', "present", OPTION_FLAG, present,
 	           .help = "presentation mode: slides for an audience"),
 	OPTION_ROW('n', "notes", OPTION_FLAG, notes,
-	           .help = "print the instructor's notes with all questions and answers"),
+	           .help = "print the instructor's notes: a lesson's answers, an exercise's solution"),
 	OPTION_ROW('a', "after", OPTION_TEXT, after, .argument = "ACTIONS",
 	           .help = "open the explorer with the placement of the lesson, after these actions"),
 	OPTION_ROW(0, "start", OPTION_FLAG, start,
@@ -109,6 +109,10 @@ static int run_on_lesson(const struct invocation *in, struct command_input *s)
 	if (status == EXIT_OK) {
 		s->engine = engine_new(s->model);
 		lesson_page(text_output(), s->engine);
+	}
+	if (status == EXIT_OK && s->model->exercise) {
+		fputc('\n', text_output());
+		status = run_exercise(in, s);
 	}
 	command_input_release(s);
 	return status;

@@ -62,6 +62,27 @@ static int print_task(const struct opened_exercise *x)
 	return EXIT_OK;
 }
 
+/* Fails if the solution doesn't pass, as may happen in a changed copy of an exercise. */
+static int print_notes(const struct assignment *a)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	sb_add_task(&text, a);
+	if (a->model->exercise->hint) {
+		sb_addc(&text, '\n');
+		sb_add_paragraphs(&text, "Hint: ", a->model->exercise->hint);
+	}
+	fprintf(text_output(), "%s\n", sb_text(&text));
+	if (!a->solution) {
+		fputs("The section 'exercise' has no 'solution'.\n", text_output());
+		return EXIT_OK;
+	}
+	CLEANUP(grade_release) struct grade g = grade_solution(a);
+
+	print_solution(text_output(), a, &g);
+	return g.result == GRADE_PASSED ? EXIT_OK : EXIT_FINDINGS;
+}
+
 static int write_starting_file(const struct opened_exercise *x, const char *file)
 {
 	CLEANUP(sb_release) struct strbuf steps = {0}, text = {0}, message = {0};
@@ -125,6 +146,8 @@ static int do_exercise(const struct invocation *in, const struct opened_exercise
 
 	if (in->set.start)
 		return write_starting_file(x, in->nwords > 1 ? in->words[1] : x->default_file);
+	if (in->set.notes)
+		return print_notes(&x->assignment);
 	if (!in->set.grade)
 		return print_task(x);
 	if (in->nwords > 1)
