@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/spread.h"
+#include "base/ascii.h"
 #include "model/assumed_setting.h"
 #include "model/doubts.h"
 #include "rules/check_p.h"
@@ -230,6 +231,56 @@ static bool is_app(const struct service *sv)
 	       term_votes(&write->terms[0], 3) == 1;
 }
 
+static bool has_one_of_systems(const struct service *sv, const char *const *systems, size_t n)
+{
+	ARRAY_EACH(system, systems, n)
+		if (sv->sem.system && !strcmp(sv->sem.system, *system))
+			return true;
+	return false;
+}
+
+/* Returns whether a name has the word, as "edge-lb2" has "lb", and "album" hasn't. */
+static bool name_has_word(const char *name, const char *word)
+{
+	const size_t len = strlen(word);
+
+	for (const char *at = name; *at; at++)
+		if (!ascii_ncasecmp(at, word, len) && !is_letter(at[len]) &&
+		    (at == name || !is_letter(at[-1])))
+			return true;
+	return false;
+}
+
+/*
+ * Returns whether a service only leads clients to others. Apps behind a balancer have the same
+ * system as balancers, so only the name tells these apart.
+ */
+static bool directs_traffic(const struct model *m, const struct service *sv)
+{
+	static const char *const systems[] = {"anycast", "keepalived", "kong", "powerdns", "route53"};
+	static const char *const words[] = {
+		"lb", "alb", "elb", "nlb", "balancer", "loadbalancer", "haproxy", "envoy", "traefik",
+		"ingress", "dns", "coredns", "resolver", "resolvers", "ntp", "vpn",
+	};
+
+	ARRAY_EACH(word, words, COUNT_OF(words))
+		if (name_has_word(str_text(m->strings, sv->name), *word))
+			return true;
+	return has_one_of_systems(sv, systems, COUNT_OF(systems));
+}
+
+/* Returns whether an app can keep data in a service. Schedulers and controllers keep their own. */
+static bool is_store(const struct service *sv)
+{
+	static const char *const controllers[] = {
+		"container-cluster", "control-plane", "elasticsearch-masters", "kraft", "nomad",
+		"opensearch-managers", "pd", "powerdns-zones", "scylladb-topology",
+	};
+
+	return !sv->implied && sv->sem.min_fragments &&
+	       !has_one_of_systems(sv, controllers, COUNT_OF(controllers));
+}
+
 /* Returns whether an import has only guessed that a service keeps no data. */
 static bool is_guessed(const struct model *m, uint32_t service)
 {
@@ -255,13 +306,13 @@ void evaluate_unconnected(const struct check *c)
 	ARRAY_EACH(sv, m->services, m->nservices)
 		for (uint32_t i = 0; i < count_listed_needs(sv); i++)
 			needed[listed_need(sv, i)->service] = true;
-	while (data < m->nservices && (needed[data] || m->services[data].implied ||
-	                               !m->services[data].sem.min_fragments))
+	while (data < m->nservices && (needed[data] || !is_store(&m->services[data])))
 		data++;
 	for (uint32_t s = 0; s < m->nservices && data < m->nservices; s++) {
 		const struct service *sv = &m->services[s];
 
-		if (needed[s] || count_listed_needs(sv) || sv->implied || !is_app(sv) || is_guessed(m, s))
+		if (needed[s] || count_listed_needs(sv) || sv->implied || !is_app(sv) ||
+		    directs_traffic(m, sv) || is_guessed(m, s))
 			continue;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 		select_service(&of, s);
