@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "engine/partition_sides.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
 #include "words/problem.h"
@@ -106,15 +107,102 @@ static void add_data_risk(struct strbuf *sb, size_t start, const struct shard_wh
 		add_sentence(sb, start, "Recent writes may be lost if the failed replicas never return.");
 }
 
-static void add_wait(struct strbuf *sb, const struct shard_why *w, const struct situation *now,
-                     uint32_t nshards)
+static domain_id reported_place(const struct shard_why *w)
+{
+	return shard_places(w->model, w->shard)[w->viewpoint == NO_PEER ? 0 : w->viewpoint];
+}
+
+/* Returns the side on which all the shards are reported, or 0 if that isn't known. */
+static unsigned reported_side(const struct shard_why *w, const struct situation *now,
+                              const struct noted_shards *of)
+{
+	bool is_common = of->n == 1 || (w->viewpoint != NO_PEER && now->quorum.margin != QUORUM_LOST);
+
+	return of->sides && is_common ? of->sides[reported_place(w)] : 0;
+}
+
+/* Returns whether a shard of the unmet dependency provides what is needed in a domain. */
+static bool provides_in(const struct state *s, const struct shard_why *w, uint32_t shard,
+                        domain_id d)
+{
+	struct client_answers got = state_client_answers(s, shard, d);
+
+	return is_yes_or_partial(w->unmet.mode == NEED_DOWN ? got.reads : got.writes);
+}
+
+/* Returns a side that has a shard of the unmet dependency that the reported side lacks, or 0. */
+static unsigned side_of_dependency(const struct state *s, const struct shard_why *w,
+                                   const uint16_t *sides)
+{
+	const struct service *needed = &w->model->services[w->unmet.service];
+
+	for (uint32_t g = needed->first_shard; g < needed->first_shard + needed->nshards; g++) {
+		if (provides_in(s, w, g, reported_place(w)))
+			continue;
+		ARRAY_EACH(d, shard_places(w->model, g), shard_size(w->model, g))
+			if (provides_in(s, w, g, *d))
+				return sides[*d];
+	}
+	return 0;
+}
+
+/* Adds "on side 1, it needs db. That service runs on side 2, which it can't reach." */
+static void add_unreachable_need(struct strbuf *sb, const struct state *s,
+                                 const struct shard_why *w, const struct situation *now,
+                                 const struct noted_shards *of)
+{
+	const unsigned here = reported_side(w, now, of);
+	const unsigned there = here ? side_of_dependency(s, w, of->sides) : 0;
+	const char *it = of->n > 1 ? "they" : "it";
+
+	if (here)
+		sb_addf(sb, "on side %u, ", here);
+	if (w->frozen_stop && w->need_freezes)
+		sb_add_phrase(sb, w->model, "%s can't fail over without {service %u}.", it, now->waits_for);
+	else
+		sb_add_phrase(sb, w->model, "%s {service %u}.", of->n > 1 ? "they need" : "it needs",
+		              now->waits_for);
+	sb_add(sb, w->unmet.shards > 1 ? " Shards of that service run " : " That service runs ");
+	if (there)
+		sb_addf(sb, "on side %u, which %s can't reach.", there, it);
+	else
+		sb_addf(sb, "on a side of the partition that %s can't reach.", it);
+}
+
+/* Adds " It is down on side 2 too, where it needs cache.", for a shard that is down everywhere. */
+static void add_other_side(struct strbuf *sb, const struct state *s, const struct shard_why *w,
+                           const struct noted_shards *of)
+{
+	const domain_id *places = shard_places(w->model, w->shard);
+
+	if (!of->sides || of->n > 1 || w->outcome.status != STATUS_DOWN)
+		return;
+	for (uint32_t i = 0; i < w->nreplicas; i++) {
+		const unsigned side = of->sides[places[i]];
+
+		if (!side || side == of->sides[reported_place(w)] || state_gone(s, places[i]) & GONE_DOWN)
+			continue;
+		const uint32_t needed = find_need_that_stops(s, w->shard, (uint16_t)i);
+
+		if (needed == NO_SERVICE)
+			continue;
+		sb_add_phrase(sb, w->model, " It is down on side %u too, where it lacks {service %u}.",
+		              side, needed);
+		return;
+	}
+}
+
+static void add_wait(struct strbuf *sb, const struct state *s, const struct shard_why *w,
+                     const struct situation *now, const struct noted_shards *of)
 {
 	size_t start = sb->len;
-	bool many = nshards > 1;
+	bool many = of->n > 1;
 
 	if (w->unserved)
 		sb_add_phrase(sb, w->model, "replicas can't serve without {service %u} beside them.",
 		              now->waits_for);
+	else if (w->unmet.elsewhere)
+		add_unreachable_need(sb, s, w, now, of);
 	else if (w->frozen_stop && w->need_freezes)
 		sb_add_phrase(sb, w->model, "%s can't fail over until {service %u} is back.",
 		              many ? "they" : "it", now->waits_for);
@@ -122,6 +210,7 @@ static void add_wait(struct strbuf *sb, const struct shard_why *w, const struct 
 		sb_add_phrase(sb, w->model, "%s {service %u}, and %s with it.",
 		              many ? "they need" : "it needs", now->waits_for,
 		              many ? "recover" : "recovers");
+	add_other_side(sb, s, w, of);
 	add_data_risk(sb, start, w, now);
 }
 
@@ -155,7 +244,7 @@ static void lower_first_word(struct strbuf *text)
 {
 	static const char *const words[] = {
 		"It ", "Its ", "To ", "Somebody ", "All ", "Only ", "The ", "None ", "No ", "A ", "An ",
-		"Too ", "Recent ", "Both ", "Each ",
+		"Too ", "Recent ", "Both ", "Each ", "For some ",
 	};
 
 	ARRAY_EACH(word, words, COUNT_OF(words))
@@ -210,7 +299,7 @@ void sb_add_problem_note(struct strbuf *sb, const struct state *s, const struct 
 	size_t start = sb->len;
 
 	if (now->waits_for != NO_SERVICE && gravity_of(now) == GRAVITY_WAITS) {
-		add_wait(sb, &w, now, of->n);
+		add_wait(sb, s, &w, now, of);
 		return;
 	}
 	if (gravity_of(now) == GRAVITY_SPLIT_BRAIN) {

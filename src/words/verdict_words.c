@@ -56,8 +56,18 @@ static void add_shards_of(struct strbuf *sb, const struct model *m, const servic
 
 /* ---- outages ---- */
 
+enum { MOST_ALSO_NAMED = 8 };
+
+/* What a verdict says first: the worst outage of each service that the file has. */
+enum outage_rank { RANK_WORST_OF_SERVICE, RANK_FURTHER, RANK_IMPLIED };
+
 /* The shards of a service with the same kind of outage. */
-struct outage { const struct situation *now; uint32_t service, nshards; uint64_t predicate; };
+struct outage {
+	const struct situation *now;
+	uint32_t service, nshards;
+	uint64_t predicate;
+	enum outage_rank rank;
+};
 typedef VEC(struct outage) outage_list;
 
 static uint64_t hash_predicate(const struct model *m, const struct situation *now)
@@ -91,7 +101,8 @@ static void find_outages(outage_list *ret, const struct replica_table *t, bool h
 
 		if (gravity_of(now) < GRAVITY_WRITES_LOST || is_inside_of_replicas(t->model, row->service))
 			continue;
-		struct outage found = {now, row->service, row->nshards, hash_predicate(t->model, now)};
+		struct outage found = {.now = now, .service = row->service, .nshards = row->nshards,
+		                       .predicate = hash_predicate(t->model, now)};
 		struct outage *same = find_same_outage(ret, &found);
 
 		if (same)
@@ -104,9 +115,36 @@ static void find_outages(outage_list *ret, const struct replica_table *t, bool h
 	vec_sort(ret, worst_outage_first);
 }
 
+static int by_rank(const void *a, const void *b)
+{
+	return order_by(ORDER(((const struct outage *)a)->rank, ((const struct outage *)b)->rank),
+	                worst_outage_first(a, b));
+}
+
+/* `all` has the worst outages first. */
+static void rank_outages(outage_list *all, const struct model *m)
+{
+	CLEANUP(free_pointer) bool *is_seen = xcalloc(m->nservices + 1ul, sizeof(*is_seen));
+
+	VEC_EACH(o, all) {
+		if (m->services[o->service].implied)
+			o->rank = RANK_IMPLIED;
+		else if (is_seen[o->service])
+			o->rank = RANK_FURTHER;
+		is_seen[o->service] = true;
+	}
+	vec_sort(all, by_rank);
+}
+
 static bool is_whole(const struct model *m, const struct outage *o)
 {
 	return o->nshards == m->services[o->service].nshards;
+}
+
+static bool share_sentence(const struct model *m, const struct outage *a, const struct outage *b)
+{
+	return a->predicate == b->predicate && is_whole(m, a) == is_whole(m, b) &&
+	       (a->rank == RANK_IMPLIED) == (b->rank == RANK_IMPLIED);
 }
 
 /* Adds a sentence about the first outage and all like it, and removes them from the list. */
@@ -118,11 +156,11 @@ static void add_outage_sentence(struct strbuf *sb, const struct model *m, outage
 	uint32_t nshards = 0;
 
 	VEC_EACH(o, all)
-		if (o->predicate == first.predicate && is_whole(m, o) == is_whole(m, &first)) {
+		if (share_sentence(m, o, &first)) {
 			vec_push(&services, o->service);
 			nshards += o->nshards;
 		}
-	VEC_KEEP(o, all, o->predicate != first.predicate || is_whole(m, o) != is_whole(m, &first));
+	VEC_KEEP(o, all, !share_sentence(m, o, &first));
 	sb_add(sb, sb->len ? " " : "");
 	if (!is_whole(m, &first))
 		add_shards_of(sb, m, &services, nshards);
@@ -132,16 +170,43 @@ static void add_outage_sentence(struct strbuf *sb, const struct model *m, outage
 	sb_addc(sb, '.');
 }
 
+static bool is_first_stop(const struct outage *o)
+{
+	return o->rank == RANK_WORST_OF_SERVICE && gravity_of(o->now) >= GRAVITY_WAITS &&
+	       !o->now->outcome.split;
+}
+
+/* Names the services that stop and got no sentence, and removes them from the list. */
+static void add_other_stops(struct strbuf *sb, const struct model *m, outage_list *all)
+{
+	CLEANUP(vec_release) service_ids services = {0};
+
+	VEC_EACH(o, all)
+		if (is_first_stop(o))
+			vec_push(&services, o->service);
+	if (!services.len)
+		return;
+	VEC_KEEP(o, all, !is_first_stop(o));
+	sb_addc(sb, ' ');
+	sb_add_list_of(sb, m, services.at, services.len, MOST_ALSO_NAMED, sb_add_name_of_service);
+	sb_addf(sb, " also %s an outage.", services.len == 1 ? "has" : "have");
+}
+
 void sb_add_outages(struct strbuf *sb, const struct replica_table *t, struct outage_limits most)
 {
 	CLEANUP(vec_release) outage_list all = {0};
 
 	find_outages(&all, t, most.has_each_kind);
+	if (most.has_each_kind)
+		rank_outages(&all, t->model);
 	for (size_t i = 0; i < most.sentences && all.len; i++)
 		add_outage_sentence(sb, t->model, &all, most.most_named);
+	if (most.has_each_kind && all.len > 1)
+		add_other_stops(sb, t->model, &all);
+	if (most.has_each_kind && all.len == 1) /* that is as short as counting it */
+		add_outage_sentence(sb, t->model, &all, most.most_named);
 	if (all.len && most.has_each_kind)
-		sb_add_phrase(sb, NULL, " There %s {count %zu|more problem|more problems}.",
-		              is_or_are(all.len), all.len);
+		sb_addf(sb, " There are %zu more problems.", all.len);
 	else if (all.len)
 		sb_addf(sb, " %zu more %s hurt.", all.len, is_or_are(all.len));
 }

@@ -135,7 +135,10 @@ static struct printed_row row_of_line(const struct model *m, const struct outcom
 	add_name_cell(&row.cells[0], m, line);
 	sb_add_quorum_cell(&row.cells[1 + VERDICT_QUORUM], &facts, WORDING_FULL);
 	sb_add_now_cell(&row.cells[1 + VERDICT_NOW], &facts, WORDING_FULL);
-	sb_add_data_cell(&row.cells[1 + VERDICT_DATA], &facts, WORDING_FULL);
+	if (m->services[line->service].implied && line->now->is_stateless)
+		sb_add(&row.cells[1 + VERDICT_DATA], "-"); /* its members' data is in another row */
+	else
+		sb_add_data_cell(&row.cells[1 + VERDICT_DATA], &facts, WORDING_FULL);
 	return row;
 }
 

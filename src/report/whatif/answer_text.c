@@ -109,7 +109,7 @@ void whatif_answer(FILE *out, struct state *s, const struct step *steps, size_t 
 {
 	const struct model *m = engine_model(state_first_engine(s));
 	CLEANUP(played_steps_release) struct played_steps p = {.nfound = nfound};
-	CLEANUP(sb_release) struct strbuf notes = {0}, guesses = {0};
+	CLEANUP(sb_release) struct strbuf sides = {0}, notes = {0}, guesses = {0};
 	CLEANUP(named_doubt_release) struct named_doubt doubt;
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
@@ -123,6 +123,8 @@ void whatif_answer(FILE *out, struct state *s, const struct step *steps, size_t 
 	outcome_table_init(&t, s, p.load.machines, pauses_of_step(&p, nsteps));
 	print_verdict(out, &t, &p, &doubt, colour);
 	print_outcome_table(out, &t, colour);
+	sb_add_sides(&sides, &t);
+	print_paragraph(out, &sides);
 	sb_add_problem_notes(&notes, &t);
 	sb_add(&notes, sb_text(&p.remarks));
 	print_paragraph(out, &notes);

@@ -60,7 +60,7 @@ void sb_add_load_report(struct strbuf *sb, const struct model *m, const struct l
 void sb_add_delays(struct strbuf *sb, const struct state *before, const struct state *s,
                    const struct step *step);
 
-/* ---- answer_table.c and answer_notes.c ---- */
+/* ---- answer_table.c, answer_sides.c and answer_notes.c ---- */
 
 typedef VEC(const struct outcome_line *) line_list;
 
@@ -71,6 +71,8 @@ enum text_ink ink_of_damage(enum damage damage);
 void sb_add_leading_service(struct strbuf *sb, const struct model *m, uint32_t service);
 /* Prints the columns Quorum, Now and Data of the explorer. Folds harmless lines of a long table. */
 void print_outcome_table(FILE *out, const struct outcome_table *t, bool colour);
+/* Adds a line for each side of a partition: its places, and what its clients can write to. */
+void sb_add_sides(struct strbuf *sb, const struct outcome_table *t);
 /* Adds a line with the cause and the remedy for each of the worst problems. */
 void sb_add_problem_notes(struct strbuf *sb, const struct outcome_table *t);
 /* Adds a line if the result is a guess about which side of a partition goes on. */
