@@ -12,6 +12,7 @@ struct export_status;
 struct can_report {
 	const char *file;   /* as named by the user */
 	bool several_files; /* `file` is a list of names, quoted for a shell */
+	bool from_exports;  /* the leaders are those of a running cluster */
 	const struct maintenance_question *question;
 	const struct maintenance_answer *answer;
 	const struct export_status *now; /* what was already down, or NULL */

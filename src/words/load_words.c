@@ -66,6 +66,36 @@ static void add_destinations(struct strbuf *sb, const struct model *m,
 		sb_addf(sb, "%s%u to others", more ? ", " : " and ", others);
 }
 
+static void add_sources(struct strbuf *sb, const struct model *m, const struct leader_moves *moves)
+{
+	if (moves->from.len > NAMED_SOURCES)
+		sb_addf(sb, "%zu domains", moves->from.len);
+	else
+		sb_add_list_of(sb, m, moves->from.at, moves->from.len, NAMED_SOURCES, sb_add_place);
+}
+
+/* Adds "The 2 shards led by a1 elect new leaders; b1 may end up leading 1 shard." */
+static void add_elections(struct strbuf *sb, const struct model *m,
+                          const struct leader_moves *moves, domain_id most,
+                          const struct machine_load *load)
+{
+	const unsigned voted = (unsigned)rint(moves->voted), left = (unsigned)rint(moves->left);
+
+	if (left)
+		sb_addf(sb, "%u of the %u shards led by ", voted, voted + left);
+	else
+		sb_addf(sb, "The %u shards led by ", voted);
+	add_sources(sb, m, moves);
+	sb_add(sb, " elect new leaders");
+	if (rint(load->leads) > rint(load->leads_before)) {
+		sb_add_phrase(sb, m, "; {place %u} may end up leading ", most);
+		sb_add_count(sb, (uint64_t)rint(load->leads), "shard", "shards");
+		if (rint(load->leads_before) > 0)
+			sb_addf(sb, " instead of %.0f", rint(load->leads_before));
+	}
+	sb_addc(sb, '.');
+}
+
 void sb_add_leader_moves(struct strbuf *sb, const struct model *m, const struct leader_moves *moves,
                          const struct machine_load *machines)
 {
@@ -80,26 +110,24 @@ void sb_add_leader_moves(struct strbuf *sb, const struct model *m, const struct 
 	sort_stable(to, moves->to.len, sizeof(*to), most_first);
 	if (n < 2 || most == NO_DOMAIN)
 		return;
+	if (!moves->to.len) {
+		add_elections(sb, m, moves, most, &machines[most]);
+		return;
+	}
 	bool all = moves->to.len == 1 && !voted && !left;
 
-	if (!moves->to.len)
-		sb_addf(sb, left ? "Elections decide where %u of " : "Elections decide where ", n);
 	if (all && n == 2)
 		sb_add(sb, "Both leaders of ");
 	else
-		sb_addf(sb, "%s%u leaders of ", all ? "All " : moves->to.len ? "Of the " : "the ",
-		        n + left);
-	if (moves->from.len > NAMED_SOURCES)
-		sb_addf(sb, "%zu domains", moves->from.len);
-	else
-		sb_add_list_of(sb, m, moves->from.at, moves->from.len, NAMED_SOURCES, sb_add_place);
+		sb_addf(sb, "%s%u leaders of ", all ? "All " : "Of the ", n + left);
+	add_sources(sb, m, moves);
 	if (all) {
 		sb_add_phrase(sb, m, " move to {place %u}", to->to);
 	} else {
-		sb_add(sb, moves->to.len ? ", " : " move");
+		sb_add(sb, ", ");
 		add_destinations(sb, m, to, moves->to.len, voted > 0);
 	}
-	if (moves->to.len && voted)
+	if (voted)
 		sb_addf(sb, ", and elections place %u", voted);
 	if (rint(machines[most].leads) > rint(machines[most].leads_before)) {
 		sb_add(sb, "; ");

@@ -128,8 +128,11 @@ static void add_next_victims(struct strbuf *sb, const struct model *m,
 	const struct impact *impact = &a->next.impact;
 	const bool many = sb_add_shard_set(sb, m, a->next_victims.at, a->next_victims.len);
 
-	if (impact->stops || impact->lost) {
+	if (impact->read_only && !impact->down && !impact->lost) {
+		sb_add(sb, many ? " become read-only" : " becomes read-only");
+	} else if (impact->stops || impact->lost) {
 		sb_add(sb, many ? " stop" : " stops");
+		sb_add(sb, many && impact->read_only ? " or become read-only" : "");
 	} else if (impact->newest) {
 		sb_add(sb, " may lose ");
 		sb_add_lost_writes(sb, impact->rpo);

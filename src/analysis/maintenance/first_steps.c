@@ -85,8 +85,7 @@ static bool can_hand_over(const struct maintenance *x, uint32_t shard)
 	return false;
 }
 
-/* Forcing such a shard to recover would remove its other members, which a handover doesn't. */
-static bool lacks_quorum(const struct state *s, uint32_t shard)
+bool lacks_quorum(const struct state *s, uint32_t shard)
 {
 	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
 	const struct quorum_count count = count_quorum(s, &why);
@@ -94,7 +93,10 @@ static bool lacks_quorum(const struct state *s, uint32_t shard)
 	return count.unit == UNIT_VOTES && count.margin == QUORUM_LOST && count.needed > 1;
 }
 
-/* Promotes another replica of the shards that don't do so by themselves, as the command does. */
+/*
+ * Promotes another replica of the shards that don't do so by themselves, as the command does.
+ * Forcing one without a quorum to recover would remove its other members, which a handover doesn't.
+ */
 static void promote_others(const struct maintenance *x, struct state *s, const harmed_list *harmed)
 {
 	CLEANUP(vec_release) VEC(struct action) accepts = {0};

@@ -47,7 +47,7 @@ void prepare_loads(struct maintenance *x)
 
 /* ---- harm ---- */
 
-static duration longest_accepted(const struct maintenance *x, uint32_t service)
+duration longest_accepted(const struct maintenance *x, uint32_t service)
 {
 	return x->q->pause == DURATION_NONE ? accepted_pause(&x->m->services[service]) : x->q->pause;
 }

@@ -40,6 +40,8 @@ void keep_worse_failure(const struct state *s, domain_id d, struct next_failure 
 void maintenance_begin(struct maintenance *x, const struct maintenance_question *q,
                        const struct state *start);
 void maintenance_end(struct maintenance *x);
+/* Returns the longest pause of a service's writes that is no harm. */
+duration longest_accepted(const struct maintenance *x, uint32_t service);
 /* Sets `loads`, `before_step` and `has_load_limits`, and allocates `after_step`, once. */
 void prepare_loads(struct maintenance *x);
 /* Returns a machine that the last step of `after` brings above its limit, or NO_DOMAIN. */
@@ -67,6 +69,8 @@ bool only_restarts(const struct maintenance *x, const struct step *step, uint32_
 
 /* ---- first_steps.c ---- */
 
+/* Returns whether a shard needs several votes, and has too few. */
+bool lacks_quorum(const struct state *s, uint32_t shard);
 /*
  * Finds the shards that the step doesn't harm if another replica leads already. These include
  * shards that only pause with a dependency.

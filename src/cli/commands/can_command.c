@@ -71,7 +71,8 @@ static int read_step(const struct invocation *in, struct command_input *s, struc
 		       report_usage_error("use either files or a command: faultline can drain DOMAIN -- %s",
 		                          in->words[in->nbefore]);
 	if (steps.len != 1)
-		return report_usage_error("one step at a time: join the domains with 'and'");
+		return report_usage_error("one step at a time: use 'drain A B' for both at once, or "
+		                          "\"drain B --after 'drain A'\" if A goes down first");
 	*ret = steps.at[0];
 	for (uint32_t i = 0; i < ret->nactions; i++) {
 		place_id p = ret->actions[i].place;
@@ -146,6 +147,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 	maintenance_check(&q, &a);
 	can_print(s->out, (enum format)in->set.format, &(struct can_report){
 		.file = s->source.name, .question = &q, .answer = &a, .now = s->now,
+		.from_exports = s->imported.any && !s->imported.manifests,
 		.several_files = s->imported.any && source_nfiles(&s->source) > 2,
 	});
 	if (a.allowed)
