@@ -164,6 +164,41 @@ static void add_note(struct strbuf *sb, const struct outcome_table *t,
 	sb_addf(sb, ": %s\n", sb_text(&text));
 }
 
+static uint32_t count_listed_voters(const struct model *m, uint32_t shard)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		n += role_info[shard_roles(m, shard)[i]].votes;
+	return n;
+}
+
+/* Explains "3 up, needs 2" for five members, once for each service. */
+static void add_smaller_quorums(struct strbuf *sb, const struct outcome_table *t)
+{
+	uint32_t named = NO_SERVICE, n = 0;
+
+	VEC_EACH(line, &t->lines) {
+		const struct quorum_count *quorum = &line->now->quorum;
+		const uint32_t shard = line->examples[0];
+
+		if (n == MOST_NAMED || line->service == named || quorum->unit != UNIT_VOTES ||
+		    quorum->margin == QUORUM_LOST ||
+		    !counts_current_members(shard_semantics(t->model, shard)))
+			continue;
+		const uint32_t listed = count_listed_voters(t->model, shard);
+
+		if (quorum->of >= listed || 2 * quorum->needed > listed)
+			continue;
+		sb_add(sb, "  ");
+		sb_add_leading_service(sb, t->model, line->service);
+		sb_add(sb, ": its quorum is smaller now, because it removes members that are down from its "
+		           "voters.\n");
+		named = line->service;
+		n++;
+	}
+}
+
 void sb_add_problem_notes(struct strbuf *sb, const struct outcome_table *t)
 {
 	CLEANUP(vec_release) line_list lines = {0};
@@ -185,6 +220,7 @@ void sb_add_problem_notes(struct strbuf *sb, const struct outcome_table *t)
 	}
 	VEC_EACH(n, &notes)
 		add_note(sb, t, n);
+	add_smaller_quorums(sb, t);
 	if (explained < lines.len)
 		sb_add_phrase(sb, NULL, "  Not shown: {count %zu|more problem|more problems}. Add "
 		              "--verbose for details.\n", lines.len - explained);
