@@ -317,6 +317,11 @@ static inline struct pause pause_of(uint32_t service, const struct outcome *o)
 /* The pauses that a service gets from its dependencies: now, and if nothing had happened. */
 struct passed_pause { struct passed_pauses now, idle; };
 
+/* ---- shard_outage.c ---- */
+
+/* Returns whether the other pools of the shard's service wait until its failure is detected. */
+bool transition_stalls_pools(const struct engine *e, transition_id t);
+
 /* ---- steady_state.c ---- */
 
 /* Returns whether two outcomes are equal, except for the effects of dependencies. */

@@ -64,6 +64,11 @@ static bool went_silent(const struct engine *e, transition_id t)
 	return false;
 }
 
+bool transition_stalls_pools(const struct engine *e, transition_id t)
+{
+	return transition_class(e, t)->sem->shard_outage == OUTAGE_STOPS_POOLS && went_silent(e, t);
+}
+
 bool stalls_all_pools(const struct state *s, uint32_t service)
 {
 	const struct service *sv = &s->model->services[service];
@@ -71,7 +76,7 @@ bool stalls_all_pools(const struct state *s, uint32_t service)
 	if (!sv->vital_shards || sv->sem.shard_outage != OUTAGE_STOPS_POOLS)
 		return false;
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		if (went_silent(s->engine, s->at[g]))
+		if (transition_stalls_pools(s->engine, s->at[g]))
 			return true;
 	return false;
 }

@@ -312,7 +312,8 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 		.restarted = xcalloc(m->nshards + 1, sizeof(*k.restarted)),
 		.done = xcalloc(m->nservices + 1, sizeof(*k.done))};
 	bool *killed = xcalloc(nplaces(m), sizeof(*killed));
-	bool partitions_changed = false;
+	bool partitions_changed = false, cuts_changed = false;
+	bool *was_down = xcalloc(m->ndomains, sizeof(*was_down));
 
 	for (uint32_t g = 0; g < m->nshards; g++) {
 		struct shard_facts s = shard_facts_of(m, g);
@@ -323,8 +324,10 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 		k.returns[g] = before->down | before->stopped | before->waiting | before->behind;
 		note_component(&s, before);
 	}
+	for (domain_id d = 0; d < m->ndomains; d++)
+		was_down[d] = is_down(m, w->marks, d, DRAINED);
 	for (uint32_t i = 0; step && i < step->nactions; i++) {
-		uint32_t partitions = count_partitions(m, w);
+		uint32_t partitions = count_partitions(m, w), cuts = w->ncuts;
 
 		w->healed |= brings_back(m, w, &step->actions[i]);
 		mark(m, w, &step->actions[i]);
@@ -332,9 +335,11 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 		if (step->actions[i].verb == VERB_KILL)
 			killed[step->actions[i].place] = true;
 		partitions_changed |= count_partitions(m, w) != partitions;
+		cuts_changed |= w->ncuts != cuts;
 	}
 	for (domain_id d = 0; partitions_changed && d < m->ndomains; d++)
-		w->down_at_cut[d] = is_down(m, w->marks, d, DRAINED);
+		w->down_at_cut[d] = cuts_changed ? is_down(m, w->marks, d, DRAINED) : was_down[d];
+	free(was_down);
 	for (uint32_t i = 0; step && i < step->nactions; i++)
 		start_stopped(m, w, &step->actions[i]);
 	for (uint32_t i = 0; step && i < step->nactions; i++)

@@ -2087,7 +2087,8 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	if (h->answers.writes != ANSWER_NO || g->now.leader != h->found.leader || has(h->sc.live, g->now.leader))
 		g->caught_up = 0;
 	if (h->answers.writes != ANSWER_NO)
-		g->uncommitted = h->s->sem->reads_committed && h->s->sem->has_leader && h->answers.reads == ANSWER_STALE;
+		g->uncommitted = h->s->sem->reads_committed && h->s->sem->has_leader && h->s->sem->min_fragments
+		                 && h->answers.reads == ANSWER_STALE;
 	g->drained = h->sc.drained;
 	g->viewer = h->v.viewer;
 	/* if all members see the same, new ones are reached from the first one that has the data */

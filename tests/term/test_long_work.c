@@ -26,8 +26,8 @@ static char file[] = "/tmp/faultline-long-XXXXXX";
 /* Has too many minimal cut sets of size six to find them all. */
 static const char yaml[] =
 	"faultline: 1\n"
-	"levels: [rack]\n"
-	"topology: ['rack-(001..240)']\n"
+	"levels: [az, rack]\n"
+	"topology: {'az-(01..24)': ['rack-(01..10)']}\n"
 	"services: {s: {write: 15, groups: {generate: {count: 3000, replicas: 20, spread: [rack], seed: 2}}}}\n";
 
 static int set_up(void **state)

@@ -68,6 +68,18 @@ static bool is_brick(struct slice line)
 	return slice_begins(line, "Brick") && slice_uint(number, &n);
 }
 
+static void read_quorum_type(struct reader *r, const struct volume *v, struct slice value)
+{
+	if (slice_is(value, "auto") || slice_is(value, "none"))
+		inv_set_parameter(r, v->service, "cluster.quorum-type", value);
+	else if (slice_is(value, "fixed"))
+		count_note(r, value, NOTE_SKIPPED,
+		           "[volume has|volumes have] a fixed quorum, which isn't read: set 'write' and "
+		           "'read' to cluster.quorum-count");
+	else
+		report_error(r, value, "'cluster.quorum-type' can't be '%.*s'", SLICE_ARGS(value));
+}
+
 static void end_volume(struct reader *r, const struct volume *v)
 {
 	if (!v->name.len || v->dispersed)
@@ -105,7 +117,7 @@ static void read_volumes(struct reader *r)
 				v.service = inv_service(r, v.name, v.where);
 			add_brick(r, &v, slice_trim(slice_after(line, ":")), line, several);
 		} else if ((value = slice_value(line, "cluster.quorum-type", ':')).at && v.bricks) {
-			inv_set_parameter(r, v.service, "cluster.quorum-type", value);
+			read_quorum_type(r, &v, value);
 		}
 	}
 	end_volume(r, &v);

@@ -2,6 +2,7 @@
  * Tests probabilities of outages with known results, and with every set of failed domains in random
  * models.
  */
+#include <float.h>
 #include <math.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -473,7 +474,7 @@ static void compare_importance(const struct trial *t, struct odds *o, struct bru
 			disagree(t, "share of a place", b->places[i], target, share, (all - without) / all);
 	}
 	for (size_t k = 1; k < f.nimportance; k++)
-		assert_true(f.importance[k - 1].share >= f.importance[k].share - 1e-9 * fabs(f.importance[k].share));
+		assert_true(f.importance[k - 1].share >= f.importance[k].share - FLT_EPSILON * fabs(f.importance[k].share));
 	fleet_odds_release(&f);
 }
 
