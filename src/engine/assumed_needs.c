@@ -66,7 +66,10 @@ static struct service_answers summarize_shards(const struct state *s, uint32_t s
 		answer_counts.writes[a.writes]++;
 		answer_counts.reads[a.reads]++;
 	}
-	return best_and_worst_answers(&answer_counts);
+	struct service_answers answers = best_and_worst_answers(&answer_counts);
+	if (!assumption.stopped_shards_work)
+		stop_answers(&answers, 1, find_stopping_shard(s, service));
+	return answers;
 }
 
 uint8_t assumed_limits(const struct state *s, const struct need *need, uint16_t segment,

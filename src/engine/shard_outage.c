@@ -45,6 +45,15 @@ void stop_with_shard(struct outcome *o, struct stopping_shard by)
 		o->status = o->reads == ANSWER_STALE ? STATUS_STALE : STATUS_DOWN;
 }
 
+void stop_answers(struct service_answers *answers, uint32_t n, struct stopping_shard by)
+{
+	for (uint32_t i = 0; by.shard != NO_SHARD && i < n; i++) {
+		answers[i].writes = answers[i].all_writes = ANSWER_NO;
+		if (by.stops_reads)
+			answers[i].reads = answers[i].all_reads = ANSWER_NO;
+	}
+}
+
 /* ---- pools, which each request asks ---- */
 
 /* Returns whether a replica that writes waited for, or would have, went silent in the step. */

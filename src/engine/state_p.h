@@ -302,6 +302,8 @@ struct stopping_shard { uint32_t shard; bool stops_reads; };
 struct stopping_shard find_stopping_shard(const struct state *s, uint32_t service);
 /* Returns whether all shards of the service paused until a failure in one pool was detected. */
 bool stalls_all_pools(const struct state *s, uint32_t service);
+/* Changes what the service answers its dependents in `n` segments. */
+void stop_answers(struct service_answers *answers, uint32_t n, struct stopping_shard by);
 /* Changes the outcome of a shard of the service, apart from its RTO. */
 void stop_with_shard(struct outcome *o, struct stopping_shard by);
 /*

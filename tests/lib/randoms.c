@@ -312,7 +312,7 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_add(sb, "    switchover: 6s\n");
 	if (plays(p, PLAY_REBOOT) && rng_percent(r, 30))
 		sb_add(sb, "    after_crash: rejoins\n");
-	if (plays(p, PLAY_RETURN) && r->state % 5 == 1)
+	if (plays(p, PLAY_PARTIAL) && r->state % 5 == 1)
 		sb_add(sb, "    returns_without: writes\n");
 	if (plays(p, PLAY_RESTART) && r->state % 5 == 0)
 		sb_add(sb, "    returns_without: vote\n");

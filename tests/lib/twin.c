@@ -785,6 +785,8 @@ static struct held find_held_by(const struct work *k, uint32_t shard)
 	met = evaluate_assuming(k, shard, ALL_MET);
 	held.own = met.outcome.rto;
 	held.by_needs = met.outcome.writes != ANSWER_NO;
+	if (!k->step && held.by_needs) /* an outage at the start ends like any other */
+		held.own = duration_max(held.own, shard_semantics(k->m, shard)->resume);
 	for (uint32_t i = 0; i < nneeds; i++) {
 		const struct need *need = &k->m->services[model_service_of(k->m, shard)].needs[i];
 

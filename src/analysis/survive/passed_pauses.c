@@ -57,6 +57,7 @@ static bool find_longest_pause(struct analysis *a, uint32_t service,
 	bool possible = true;
 
 	any_shard.min_replicas = 0; /* exempts shards of this service only */
+	pauses[service] = (struct needed_pause){.shard = NO_SHARD};
 	list_needed(a, service, &services);
 	for (size_t i = 0; i < services.len && possible; i++) {
 		uint32_t s = services.at[i];

@@ -35,14 +35,14 @@ static bool waits_for_coordinator(const struct model *m, uint32_t shard)
 	return shard_semantics(m, shard)->coordinator >= COORDINATOR_BOTH;
 }
 
-/* Without a partition, all replicas that aren't marked and need nobody's help must be up. */
+/* Without a partition, all replicas that aren't marked must be up. */
 static void lives_must_equal(struct random_state *w, place_id p, const struct state *after)
 {
 	if (state_partitioned(w->s))
 		return;
 	for (uint32_t g = 0; g < w->t.m->nshards; g++)
 		if (state_outcome(after, g)->live != state_outcome(w->s, g)->live &&
-		    !waits_for_coordinator(w->t.m, g) && !shard_semantics(w->t.m, g)->returns_without)
+		    !waits_for_coordinator(w->t.m, g))
 			outcomes_differ(&w->t, place_name(w->t.m, p), g, "before", state_outcome(w->s, g), "after",
 			                state_outcome(after, g));
 }
