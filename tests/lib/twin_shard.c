@@ -1480,7 +1480,7 @@ static set close_gaps(const struct judging *h, struct shard_condition *g)
 /* ---- status ---- */
 
 static bool is_fully_available(const struct shard_step_input *t, const struct shard_condition *settled,
-                               struct scene *sc)
+                               struct scene *sc, set failed)
 {
 	struct shard_condition g = *settled;
 	struct view v;
@@ -1506,6 +1506,8 @@ static bool is_fully_available(const struct shard_step_input *t, const struct sh
 	a = evaluate_answers(t->s, &g.now, &v.r);
 	if (a.writes == ANSWER_NO && elect_unclean_leader(t->s, sc, &g.now, &v, g.stuck, 0, &unclean))
 		a = unclean;
+	if (t->s->sem->flush == DURATION_NONE) /* data in memory goes with its member */
+		g.empty |= failed;
 	list_holders(t->s, &g);
 	a.reads = limited_by_returns(t->s, &g, &g.now.config, v.r.sight.live, a);
 	return a.writes != ANSWER_NO && is_yes_or_partial((uint8_t)a.reads);
@@ -1525,7 +1527,7 @@ static bool some_failure_stops_it(const struct shard_step_input *t, const struct
 		then.standing &= ~only(i);
 		for (uint32_t k = 0; k < t->s->n; k++)
 			then.from[k].live &= ~only(i);
-		if (!is_fully_available(t, g, &then))
+		if (!is_fully_available(t, g, &then, only(i)))
 			return true;
 	}
 	return false;
