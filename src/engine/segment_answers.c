@@ -73,13 +73,6 @@ struct answers shard_answers_in_segment(const struct state *s, uint32_t g, uint1
 	return best_reachable_answers(s, contacts, contacts_of(s, g, contacts), segment);
 }
 
-struct client_answers state_client_answers(const struct state *s, uint32_t shard, domain_id where)
-{
-	struct answers got = shard_answers_in_segment(s, shard, segment_of(&s->segments, where));
-
-	return (struct client_answers){.writes = got.writes, .reads = got.reads};
-}
-
 void answers_by_segment(const struct state *s, uint32_t service, struct service_answers *ret)
 {
 	const struct service *sv = &s->model->services[service];

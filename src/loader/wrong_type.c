@@ -181,6 +181,11 @@ static void hint_keys_as_list(struct loader *l, struct diag *d)
 
 	events_next(l->events);
 	while (!is_at(l, EVENT_MAPPING_END) && !is_at(l, EVENT_STOP)) {
+		if (!is_at(l, EVENT_SCALAR)) { /* a key that is no name, and its value */
+			events_skip(l->events);
+			events_skip(l->events);
+			continue;
+		}
 		const char *name = arena_strndup(&l->arena, current_event(l)->text, current_event(l)->len);
 
 		events_next(l->events);

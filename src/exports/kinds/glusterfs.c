@@ -10,7 +10,7 @@
 /* ---- gluster volume info ---- */
 
 struct volume {
-	struct slice name, where;
+	struct slice name, where, quorum_type, quorum_count;
 	uint64_t size; /* bricks of a replica set */
 	uint64_t bricks, declared; /* listed so far, and in all */
 	uint32_t service, shard;
@@ -68,16 +68,37 @@ static bool is_brick(struct slice line)
 	return slice_begins(line, "Brick") && slice_uint(number, &n);
 }
 
-static void read_quorum_type(struct reader *r, const struct volume *v, struct slice value)
+/* A fixed quorum of half the bricks or less lets both sides of a partition write. */
+static void set_fixed_quorum(struct reader *r, const struct volume *v)
 {
-	if (slice_is(value, "auto") || slice_is(value, "none"))
-		inv_set_parameter(r, v->service, "cluster.quorum-type", value);
-	else if (slice_is(value, "fixed"))
-		count_note(r, value, NOTE_SKIPPED,
-		           "[volume has|volumes have] a fixed quorum, which isn't read: set 'write' and "
-		           "'read' to cluster.quorum-count");
+	uint64_t count;
+
+	if (!v->quorum_count.at) {
+		inv_lacks_field(r, v->quorum_type, slice_of("cluster.quorum-count"));
+		return;
+	}
+	if (!slice_uint(v->quorum_count, &count) || count < 1 || count > MAX_REPLICAS) {
+		report_error(r, v->quorum_count, "'cluster.quorum-count' can't be '%.*s'",
+		             SLICE_ARGS(v->quorum_count));
+		return;
+	}
+	const char *votes = arena_printf(&r->inv->arena, "%u", (unsigned)count);
+	const char *sides = 2 * count > v->size ? "auto" : "none";
+
+	inv_set_parameter(r, v->service, "sides", slice_of(sides));
+	inv_set_parameter(r, v->service, "write", slice_of(votes));
+	inv_set_parameter(r, v->service, "read", slice_of(votes));
+}
+
+static void set_quorum(struct reader *r, const struct volume *v)
+{
+	if (slice_is(v->quorum_type, "auto") || slice_is(v->quorum_type, "none"))
+		inv_set_parameter(r, v->service, "cluster.quorum-type", v->quorum_type);
+	else if (slice_is(v->quorum_type, "fixed"))
+		set_fixed_quorum(r, v);
 	else
-		report_error(r, value, "'cluster.quorum-type' can't be '%.*s'", SLICE_ARGS(value));
+		report_error(r, v->quorum_type, "'cluster.quorum-type' can't be '%.*s'",
+		             SLICE_ARGS(v->quorum_type));
 }
 
 static void end_volume(struct reader *r, const struct volume *v)
@@ -87,6 +108,8 @@ static void end_volume(struct reader *r, const struct volume *v)
 	if (!v->declared)
 		inv_lacks_field(r, v->where, slice_of("Number of Bricks"));
 	inv_check_count(r, v->where, "bricks of a volume", v->declared, v->bricks);
+	if (v->bricks && v->quorum_type.at)
+		set_quorum(r, v);
 }
 
 static void read_volumes(struct reader *r)
@@ -116,8 +139,10 @@ static void read_volumes(struct reader *r)
 			if (!v.bricks)
 				v.service = inv_service(r, v.name, v.where);
 			add_brick(r, &v, slice_trim(slice_after(line, ":")), line, several);
-		} else if ((value = slice_value(line, "cluster.quorum-type", ':')).at && v.bricks) {
-			read_quorum_type(r, &v, value);
+		} else if ((value = slice_value(line, "cluster.quorum-type", ':')).at) {
+			v.quorum_type = value;
+		} else if ((value = slice_value(line, "cluster.quorum-count", ':')).at) {
+			v.quorum_count = value;
 		}
 	}
 	end_volume(r, &v);

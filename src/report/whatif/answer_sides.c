@@ -58,9 +58,7 @@ static bool accepts_all_writes(const struct state *s, const struct service *sv, 
 	bool accepts_all = true;
 
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		/* the answers of its replicas don't show that another shard stops it */
-		enum answer writes = state_outcome(s, g)->writes == ANSWER_NO ?
-			ANSWER_NO : state_client_answers(s, g, clients).writes;
+		enum answer writes = state_client_answers(s, g, clients).writes;
 
 		accepts_all &= writes == ANSWER_YES;
 		*accepts_some |= is_yes_or_partial(writes);

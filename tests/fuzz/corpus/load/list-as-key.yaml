@@ -1,0 +1,3 @@
+faultline: 1
+levels: {[az, n]: x, rack: y}
+topology: [a]
