@@ -935,7 +935,7 @@ void find_room(struct room_question *q, room_answer_list *ret)
 	sort_sizes(&s);
 	answer_all(&s, ret);
 	if (work_ended(q->work_limit))
-		vec_clear(ret);
+		vec_free(ret);
 	for (size_t i = 0; i < s.kinds.len; i++)
 		pod_filter_release(&s.kinds.at[i].filter);
 	csr_release(&s.there);

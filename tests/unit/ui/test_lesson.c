@@ -499,7 +499,7 @@ static void the_last_slide__leads_to_the_next_lesson(void **state)
 	(void)state;
 	ui_open_lesson(ui, NULL);
 	assert_int_equal(ui_update(ui, &space), UI_GO_ON);
-	grid_init(&g, true);
+	grid_init(&g, false);
 	ui_render(ui, 80, 24, &g);
 	grid_print(&text, &g, GRID_TEXT);
 	assert_shows(sb_text(&text), "Next lesson: Two zones. Press Space.");
