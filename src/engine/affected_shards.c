@@ -283,16 +283,22 @@ void visit_local_changes(struct state *s)
 	vec_clear(&s->local_changes);
 }
 
-void schedule_dependents(struct state *s, uint32_t service)
+void pass_on_new_answers(struct state *s, uint32_t service)
 {
 	const struct needs *n = &s->engine->needs;
 
-	if (!s->answer_counts || !has_dependents(n, service))
+	for (uint32_t i = n->first_dependent[service]; i < n->first_dependent[service + 1]; i++)
+		schedule_service(s, n->dependents[i]);
+	if (s->model->services[service].vital_shards) /* it may have stopped in every domain */
+		local_needs_recount(s, service);
+}
+
+void schedule_dependents(struct state *s, uint32_t service)
+{
+	if (!s->answer_counts || !has_dependents(&s->engine->needs, service))
 		return;
 	if (service_answers_refresh(s, service))
-		for (uint32_t i = n->first_dependent[service]; i < n->first_dependent[service + 1];
-		     i++)
-			schedule_service(s, n->dependents[i]);
+		pass_on_new_answers(s, service);
 	if (s->segments.n > 1)
 		local_needs_recount(s, service);
 	visit_local_changes(s);

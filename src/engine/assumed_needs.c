@@ -101,8 +101,13 @@ static bool is_need_satisfied(const struct state *s, const struct local_need *l,
                               domain_id top, uint16_t segment, struct assumption assumption)
 {
 	const struct service *sv = &s->model->services[l->service];
+	struct service_answers best = {.writes = ANSWER_YES, .reads = ANSWER_YES};
 	bool some = false;
 
+	if (!assumption.stopped_shards_work)
+		stop_answers(&best, 1, find_stopping_shard(s, l->service));
+	if (!local_need_satisfied(l, (struct answers){best.writes, best.reads}))
+		return false;
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
 		bool satisfied;
 

@@ -147,6 +147,17 @@ void local_needs_recount(struct state *s, uint32_t service)
 	}
 }
 
+/* The cells count each shard by itself, but a failed one elsewhere can stop them all. */
+static bool is_stopped_as_a_whole(const struct state *s, const struct local_need *l,
+                                  uint16_t segment)
+{
+	const struct service_answers *best =
+		&s->service_answers[(size_t)l->service * s->segments.n + segment];
+
+	return s->model->services[l->service].vital_shards &&
+	       !local_need_satisfied(l, (struct answers){best->writes, best->reads});
+}
+
 struct local_need_status local_need_status_at(const struct state *s, uint32_t local_need,
                                               domain_id d)
 {
@@ -157,6 +168,8 @@ struct local_need_status local_need_status_at(const struct state *s, uint32_t lo
 
 	while (c->segment && c->segment[cell] != segment_of(&s->segments, d))
 		cell++;
+	if (is_stopped_as_a_whole(s, l, segment_of(&s->segments, d)))
+		return (struct local_need_status){.shards = l->there[rank]};
 	return (struct local_need_status){l->there[rank], c->answer[cell], c->alive[cell]};
 }
 

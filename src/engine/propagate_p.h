@@ -24,6 +24,8 @@ void forget_visits(struct state *s, uint32_t first, uint32_t end);
 void visit_local_changes(struct state *s);
 /* Updates the answers of a service. If they changed, its dependents are visited. */
 void schedule_dependents(struct state *s, uint32_t service);
+/* Schedules the dependents of a service whose answers have changed. */
+void pass_on_new_answers(struct state *s, uint32_t service);
 
 /* ---- next_transition.c ---- */
 

@@ -145,7 +145,6 @@ static void evaluate_member(struct state *s, struct cycle_start *cycle_start, ui
 /* Records the changes of a member's shards, and marks dependents outside the cycle for a visit. */
 static void record_member_visits(struct state *s, const struct cycle_start *cycle_start, uint32_t i)
 {
-	const struct needs *n = &s->engine->needs;
 	uint32_t service = cycle_member(s, cycle_start, i), nzones = s->segments.n;
 	const struct service *sv = &s->model->services[service];
 
@@ -160,8 +159,7 @@ static void record_member_visits(struct state *s, const struct cycle_start *cycl
 	}
 	if (memcmp(cycle_start->was + (size_t)i * nzones, s->service_answers + (size_t)service * nzones,
 	           nzones * sizeof(*cycle_start->was)))
-		for (uint32_t k = n->first_dependent[service]; k < n->first_dependent[service + 1]; k++)
-			schedule_service(s, n->dependents[k]);
+		pass_on_new_answers(s, service);
 }
 
 static void end_cycle(struct state *s, struct cycle_start *cycle_start)

@@ -253,6 +253,8 @@ static bool is_served(const struct asker *a, const struct need *need)
 	domain_id d = twin_domain_of_level(a->m, a->place, need->level);
 	bool some = false;
 
+	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, need->mode == NEED_DOWN))
+		return false;
 	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
 		set there = inside_domain(a->m, g, d);
 		bool goes = is_yes_or_partial(answer_for(a, g, true))

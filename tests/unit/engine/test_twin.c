@@ -242,7 +242,7 @@ static void shards_that_stop_together__do_what_the_slow_twin_says(void **state)
 	for (uint64_t i = 0; i < cases; i++) {
 		struct trial t;
 
-		trial_start(&t, first_seed(TRIAL_SEED) + i, plays);
+		trial_start(&t, first_seed(TRIAL_SEED) + i, plays | (i % 2 ? PLAY_IN : 0) | (i % 3 ? 0 : PLAY_START));
 		set_in_some_services(&t, "shard_outage", "all", "pools");
 		trial_actions(&t, 1 + rng_below(&t.rng, MAX_TRIAL_STEPS));
 		must_agree(&t, &met);
