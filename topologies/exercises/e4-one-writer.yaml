@@ -30,7 +30,7 @@ exercise:
   services:
     tickets:
       choose:
-        system: [active-passive, active-active, consensus]
+        system: [active-passive, active-active, consensus, raft]
         failover: [auto, manual]
       roles: [witness]
       runs_after: [isolate east, isolate west]

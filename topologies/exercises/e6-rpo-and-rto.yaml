@@ -42,12 +42,12 @@ exercise:
   services:
     payments:
       choose:
-        system: [backup, primary-standby, multi-master, consensus]
+        system: [backup, primary-standby, multi-master, consensus, raft]
         failover: [auto, manual]
       max_write_latency: 12ms
     carts:
       choose:
-        system: [backup, primary-standby, multi-master, consensus]
+        system: [backup, primary-standby, multi-master, consensus, raft]
         failover: [auto, manual]
       max_write_latency: 2ms
   solution:
