@@ -58,4 +58,20 @@ static inline void sb_release(struct strbuf *sb)
  */
 void sb_flush(struct strbuf *sb, FILE *out, size_t least);
 
+/*
+ * Returns the text that `add(sb, ...)` writes, in the arena. In loops over shards, reuse a buffer.
+ *
+ * 	answer_cell(a, tone, "%s", TEXT(&a->arena, sb_add_data, line->now));
+ */
+#define TEXT(arena, add, ...) TEXT_IN(TEXT_BUFFER(__COUNTER__), arena, add, __VA_ARGS__)
+/* Each use has a buffer with its own name, so that uses can be nested. */
+#define TEXT_BUFFER(number) TEXT_BUFFER_NAME(number)
+#define TEXT_BUFFER_NAME(number) text_##number##_
+#define TEXT_IN(buffer, arena, add, ...) \
+	__extension__({ \
+		struct strbuf buffer = {0}; \
+		add(&buffer, __VA_ARGS__); \
+		sb_to_arena(&buffer, (arena)); \
+	})
+
 #endif

@@ -140,6 +140,15 @@ static void vector__grows_trims_and_frees(void **state)
 	assert_int_equal(v.len, 0);
 }
 
+static void text_of_one_call__can_be_nested_or_empty(void **state)
+{
+	CLEANUP(arena_release) struct arena a = {0};
+
+	(void)state;
+	assert_string_equal(TEXT(&a, sb_addf, "<%s>", TEXT(&a, sb_repeat, "ab", MIN(2, 3))), "<abab>");
+	assert_string_equal(TEXT(&a, sb_repeat, "ab", MAX(-1, 0)), "");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -148,6 +157,7 @@ int main(void)
 		cmocka_unit_test(long_text__grows_by_one_as_by_many),
 		cmocka_unit_test(cleared_buffer__can_be_used_again),
 		cmocka_unit_test(text_in_an_arena__outlives_its_buffer),
+		cmocka_unit_test(text_of_one_call__can_be_nested_or_empty),
 		cmocka_unit_test(arena__hands_out_zeroed_aligned_memory_apart),
 		cmocka_unit_test(arena__counts_what_it_handed_out),
 		cmocka_unit_test(vector__grows_trims_and_frees),
