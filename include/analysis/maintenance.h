@@ -46,6 +46,7 @@ struct maintenance_question {
 	uint32_t headroom;
 	const struct protection *only; /* NULL: all harm counts */
 	bool needs_settled; /* every member must be up and have caught up */
+	bool has_unasked_members; /* of a live cluster, so that can't be confirmed */
 	struct work_limit *work_limit;            /* can end the search for suggestions; or NULL */
 	/*
 	 * Returns whether the pods that the step evicts certainly have room elsewhere; or NULL. It is
@@ -67,7 +68,10 @@ typedef VEC(struct harmed_shard) harmed_list;
 struct maintenance_choice { place_id place; bool whole; };
 
 /* Shards of a service whose leader can hand over before it is stopped. */
-struct leader_handover { uint32_t service, shards, first; };
+struct leader_handover {
+	uint32_t service, shards, first;
+	domain_id leader, successor; /* of the first one */
+};
 
 /* A machine that is up, and the first service with a replica on it that serves nothing. */
 struct lagging_member { domain_id machine; uint32_t service; };
@@ -87,6 +91,7 @@ struct maintenance_answer {
 	bool allowed; /* as stated, and under the readings of all open doubts */
 	struct absent_members absent;
 	bool is_unsettled; /* only these keep the answer from being yes: see `needs_settled` */
+	bool is_unconfirmed; /* only `has_unasked_members` keeps it from being yes */
 	bool is_undecided; /* no harm was found, but `headroom` has too many failures to try them all */
 	/* If the step does no harm as stated, the doubts under whose readings it does. */
 	deciding_list doubts;
@@ -136,7 +141,7 @@ struct maintenance_answer {
 
 static inline bool is_answer_unknown(const struct maintenance_answer *a)
 {
-	return a->doubts.len || a->is_undecided;
+	return a->doubts.len || a->is_undecided || a->is_unconfirmed;
 }
 
 /* Returns the command with which an operator replaces the leader of a shard, or NULL. */

@@ -82,6 +82,8 @@ struct export_command {
 	bool messages;       /* its messages are a part of the output, and its status doesn't matter */
 	bool once;           /* it can take minutes */
 	bool optional;       /* it only settles a doubt, which remains if it fails */
+	bool is_question;    /* it is under `ask`: its output is a live_answer, not an export */
+	bool runs_twice;     /* its output has positions */
 	size_t options_at;   /* in `line`: where more options can be added */
 	const char *address; /* an option with the word HOST to add for an address, or NULL */
 	const char *instead; /* another command with the same output, or NULL */
@@ -101,6 +103,14 @@ struct export_commands {
 	const char *port;     /* option for the port of a server, or NULL for -p */
 	const char *tool;     /* the program that gets the user's options; NULL: the first one */
 	const char *tool_options; /* with an address, it only does if one of them is among these */
+	/* "-h --host, -p --port": names for each option of the commands that users can set instead */
+	const char *options;
+	const char *cluster_options; /* those with a value that choose a cluster or a login, or NULL */
+	const char *local_port; /* without this option, the tool ignores a port on localhost; or NULL */
+	const char *handover;   /* replaces the system's command for that, or NULL */
+	bool lists_ports;       /* its exports have the port of each member for clients */
+	unsigned timeout;       /* seconds for one of several servers to begin its answer */
+	VEC(struct export_command) questions; /* see `is_question` */
 	VEC(struct export_command) all; /* empty if the kind is no running system */
 };
 
@@ -125,6 +135,7 @@ const char *export_command_programs(struct export_commands *c, const char *progr
 static inline void export_commands_release(struct export_commands *c)
 {
 	vec_free(&c->all);
+	vec_free(&c->questions);
 	arena_release(&c->arena);
 }
 

@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "base/table.h"
 #include "exports/doubts.h"
+#include "exports/live_outputs.h"
 #include "pods/drain_facts.h"
 #include "exports/stops.h"
 #include "model/model.h"
@@ -74,6 +75,7 @@ struct import_options {
 	size_t nsilent;
 	const char *const *contacts;         /* all servers that the user named for a connection */
 	size_t ncontacts;
+	const struct live_outputs *live;     /* for `can`; otherwise NULL */
 	const struct failed_command *failed; /* each becomes a doubt */
 	size_t nfailed;
 	/* pods without data are used, too, so that no message says that they are skipped */
@@ -138,6 +140,9 @@ struct found_machine {
 	/* bytes that its disks can hold, and hold; AMOUNT_NONE if unknown */
 	double capacity, used;
 	const char *lag;     /* how far its replica is behind, such as "11 MB"; or NULL */
+	const char *contact; /* where it answered for itself, or where to ask it; or NULL */
+	bool is_unnoticed;   /* it didn't answer, but the cluster still lists it as up */
+	bool is_unasked;     /* it could be asked itself, but only others say that it is up */
 	const char *ambiguous_name; /* final: one of its names that several machines have, or NULL */
 };
 
@@ -205,6 +210,8 @@ struct found_replica {
 	uint16_t rank;           /* sort key of replicas; replicas of equal rank are sorted by name */
 	uint8_t role;            /* enum role */
 	bool lagging : 1;        /* not in sync */
+	bool stalls : 1;         /* and writes would wait for it, even if it votes already */
+	bool has_position : 1;   /* an output shows how far it is */
 	bool usual : 1;          /* a voter, or what its system makes of a replica without a role */
 	bool missing : 1;        /* only earlier exports have it: see import_options.earlier */
 	bool stopped : 1;        /* final: was up, but served nothing */
@@ -262,6 +269,8 @@ struct inventory {
 	})
 	drain_facts;
 	VEC(struct found_doubt) doubts;      /* all that the exports leave unknown */
+	/* final, with `in_memory`: `trusts` of each kind whose positions no output shows */
+	VEC(const char *) trusted;
 	const char *no_requirement;          /* why no service gets a default requirement, or NULL */
 	/* final: all members, as a text for `import_options.earlier`; or NULL */
 	const char *members;

@@ -24,9 +24,12 @@ struct imported {
 	/* other names of machines, with a reference to the domain of each */
 	struct imported_name { const char *name, *domain; } *names;
 	uint32_t nnames;
-	/* how far members are behind, such as "11 MB", with a reference to the domain of each */
-	struct imported_lag { const char *amount, *domain; } *lags;
-	uint32_t nlags;
+	/* as in struct found_machine, with a reference to the domain of each */
+	struct imported_member { const char *domain, *lag, *contact; bool is_unasked; } *members_seen;
+	uint32_t nmembers_seen;
+	const char *kind;           /* of the first export */
+	const char *const *trusted; /* see struct inventory */
+	uint32_t ntrusted;
 	/* about Kubernetes nodes, with a reference to the domain of each */
 	struct imported_drain_fact { enum drain_fact fact; const char *name, *domain; } *drain_facts;
 	uint32_t ndrain_facts;

@@ -10,6 +10,7 @@
 #include "cli/live/connection_p.h"
 #include "cli/live/import_poller_p.h"
 #include "cli/live/known_members_p.h"
+#include "cli/live/live_cluster_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/options_p.h"
 #include "cli/output_file_p.h"
@@ -72,6 +73,8 @@ void begin_exports(struct exports *e, const struct options *set)
 		e->inv.options.contacts = set->connection->contacts.at;
 		e->inv.options.ncontacts = set->connection->contacts.len;
 	}
+	if (set->live)
+		e->inv.options.live = &set->live->outputs;
 	e->formats = set->from.at;
 	e->nformats = set->from.len;
 	e->survive = set->survive;

@@ -169,44 +169,76 @@ static bool is_for_parts(const struct kind *kind, const char *file)
 	return own && !strcmp(own, file);
 }
 
-bool export_commands_read(const char *name, struct export_commands *ret)
+/* Adds what the other keys of the kind say about a command. */
+static void describe_command(const struct kind *kind, struct export_command *c)
 {
-	*ret = (struct export_commands){0};
-	const struct kind *kind = find_exported_system(name);
-	const char *how = export_kind_commands(name);
-	struct text_lines lines = lines_of(slice_of(how ? how : ""));
+	const char *twice = text_of_kind(kind->name, "twice", NULL);
+	size_t len = 0;
+
+	c->address = find_for_line(kind, "address", c->line, &len);
+	c->options_at = c->address ? len : strcspn(c->line, " ");
+	c->once = find_for_line(kind, "once", c->line, &len) != NULL;
+	c->runs_twice = twice && slice_list_has(slice_of(twice), ' ', c->file);
+	c->instead = text_of_kind(kind->name, "instead", c->line);
+	if (!c->instead)
+		c->instead = text_of_kind(kind->name, "instead", c->file);
+	c->optional = text_of_kind(kind->name, "optional", c->file) != NULL;
+	if (c->instead && is_for_parts(kind, c->file)) {
+		c->list_parts = text_of_kind(kind->name, "parts", "list");
+		c->read_part = text_of_kind(kind->name, "parts", "read");
+		c->part_options = text_of_kind(kind->name, "parts", "options");
+	}
+	c->read_page = text_of_kind(kind->name, "pages", c->file);
+}
+
+/* Adds the commands at the beginning of a text, which can be NULL. */
+static void add_commands(const struct kind *kind, const char *text, bool are_questions,
+                         struct export_commands *ret)
+{
+	struct text_lines lines = lines_of(slice_of(text ? text : ""));
 
 	while (lines_next(&lines) && !slice_begins(lines.now, "faultline ")) {
 		struct export_command one;
-		size_t len = 0;
 
 		if (!read_command(ret, lines.now, &one))
 			break;
-		one.options_at = strcspn(one.line, " ");
-		one.address = find_for_line(kind, "address", one.line, &len);
-		one.options_at = one.address ? len : one.options_at;
-		one.once = find_for_line(kind, "once", one.line, &len) != NULL;
-		one.instead = text_of_kind(kind->name, "instead", one.line);
-		one.instead = one.instead ? one.instead : text_of_kind(kind->name, "instead", one.file);
-		one.optional = text_of_kind(kind->name, "optional", one.file) != NULL;
-		if (one.instead && is_for_parts(kind, one.file)) {
-			one.list_parts = text_of_kind(kind->name, "parts", "list");
-			one.read_part = text_of_kind(kind->name, "parts", "read");
-			one.part_options = text_of_kind(kind->name, "parts", "options");
-		}
-		one.read_page = text_of_kind(kind->name, "pages", one.file);
-		vec_push(&ret->all, one);
+		describe_command(kind, &one);
+		one.is_question = are_questions;
+		if (are_questions)
+			vec_push(&ret->questions, one);
+		else
+			vec_push(&ret->all, one);
 	}
-	if (kind) {
-		ret->kind = kind->name;
-		ret->title = title_of_kind(kind, name);
-		ret->system = text_of_kind(kind->name, "system", NULL);
-		ret->variable = text_of_kind(kind->name, "variable", NULL);
-		ret->port = text_of_kind(kind->name, "port", NULL);
-		ret->tool = text_of_kind(kind->name, "tool", NULL);
-		ret->tool_options = text_of_kind(kind->name, "tool_options", NULL);
-	}
-	return kind;
+}
+
+#define USUAL_TIMEOUT 10u /* seconds */
+
+bool export_commands_read(const char *name, struct export_commands *ret)
+{
+	const struct kind *kind = find_exported_system(name);
+
+	*ret = (struct export_commands){0};
+	if (!kind)
+		return false;
+	const char *variant = text_of_kind(kind->name, "variants", name) ? name : kind->name;
+	const char *timeout = text_of_kind(kind->name, "timeout", NULL);
+
+	add_commands(kind, export_kind_commands(name), false, ret);
+	add_commands(kind, text_of_kind(kind->name, "ask", variant), true, ret);
+	ret->kind = kind->name;
+	ret->title = title_of_kind(kind, name);
+	ret->system = text_of_kind(kind->name, "system", NULL);
+	ret->variable = text_of_kind(kind->name, "variable", NULL);
+	ret->port = text_of_kind(kind->name, "port", NULL);
+	ret->tool = text_of_kind(kind->name, "tool", NULL);
+	ret->tool_options = text_of_kind(kind->name, "tool_options", NULL);
+	ret->options = text_of_kind(kind->name, "options", NULL);
+	ret->cluster_options = text_of_kind(kind->name, "cluster_options", NULL);
+	ret->local_port = text_of_kind(kind->name, "local_port", NULL);
+	ret->handover = text_of_kind(kind->name, "handover", variant);
+	ret->lists_ports = text_of_kind(kind->name, "member", "port") != NULL;
+	ret->timeout = timeout ? (unsigned)strtoul(timeout, NULL, 10) : USUAL_TIMEOUT;
+	return true;
 }
 
 struct slice server_of_kind_output(const char *path, const struct kind *kind)

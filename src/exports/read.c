@@ -193,6 +193,10 @@ static bool add_answer(struct exporting *x, struct known_format f, struct src_po
 		.refused = f.kind ? text_of_kind(kind->name, "refused", f.shape->name) : NULL,
 		.up = !strcmp(state, "up"),
 	});
+	if (f.kind)
+		read_member_answer(&(struct reader){.inv = inv, .kind = kind},
+		                   arena_strndup(&inv->arena, server.at, server.len),
+		                   (struct slice){x->clean->text, x->clean->len});
 	return true;
 }
 

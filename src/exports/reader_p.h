@@ -58,6 +58,10 @@ struct kind {
 	bool own_tables;
 	/* a member that is not in sync yet already votes, or takes new writes */
 	bool lagging_votes;
+	/* reads the outputs of `ask`, if the keys under `member` can't describe them; or NULL */
+	void (*read_answers)(struct reader *r, const struct live_answer *answers, size_t n);
+	/* raised if exports lack the answer of a member about itself; or NULL */
+	const struct doubt_form *unasked;
 	/* frees what inv_kind_memory() points to, also after errors; or NULL */
 	void (*release)(void *memory);
 };
@@ -389,11 +393,6 @@ static inline void inv_mark_lagging(struct reader *r)
 	if (!r->topology)
 		r->inv->replicas.at[r->inv->replicas.len - 1].lagging = true;
 }
-/*
- * A voter that lacks more log entries is no spare: it acknowledges nothing new until it has caught
- * up. This is the limit of Consul's autopilot, MaxTrailingLogs.
- */
-#define MAX_TRAILING_ENTRIES 250u
 /* Says how far a machine with a lagging replica is behind, for answers. `unit` is a plural. */
 void inv_set_lag(struct reader *r, uint32_t machine, uint64_t amount, const char *unit);
 /*

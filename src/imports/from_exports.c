@@ -188,16 +188,24 @@ static void save_positions_and_names(struct inventory *inv, struct imported *ret
 		};
 }
 
-static void save_lags(const struct inventory *inv, struct imported *ret)
+static void save_members_seen(const struct inventory *inv, struct imported *ret)
 {
 	struct arena *a = &ret->arena;
 
-	ret->lags = arena_alloc(a, (inv->machines.len + 1) * sizeof(*ret->lags));
-	VEC_EACH(m, &inv->machines)
-		if (m->lag && m->domain != NOTHING)
-			ret->lags[ret->nlags++] = (struct imported_lag){
-				arena_strdup(a, m->lag), arena_strdup(a, inv->domains.at[m->domain].reference),
-			};
+	ret->members_seen = arena_alloc(a, (inv->machines.len + 1) * sizeof(*ret->members_seen));
+	VEC_EACH(m, &inv->machines) {
+		if ((!m->lag && !m->contact) || m->domain == NOTHING)
+			continue;
+		ret->members_seen[ret->nmembers_seen++] = (struct imported_member){
+			.domain = arena_strdup(a, inv->domains.at[m->domain].reference),
+			.lag = m->lag ? arena_strdup(a, m->lag) : NULL,
+			.contact = m->contact ? arena_strdup(a, m->contact) : NULL,
+			.is_unasked = m->is_unasked,
+		};
+	}
+	ret->ntrusted = (uint32_t)inv->trusted.len;
+	if (ret->ntrusted)
+		ret->trusted = arena_copy(a, inv->trusted.at, ret->ntrusted * sizeof(*ret->trusted));
 }
 
 static void save_drain_facts(const struct inventory *inv, struct imported *ret)
@@ -234,7 +242,8 @@ bool exports_to_placement(struct exports *e, struct source *ret, struct imported
 		CLEANUP(free_pointer) char *text = exports_placement_text(e, &len);
 
 		save_positions_and_names(&e->inv, i);
-		save_lags(&e->inv, i);
+		save_members_seen(&e->inv, i);
+		i->kind = arena_strndup(&i->arena, e->files.at->shape, strcspn(e->files.at->shape, ":"));
 		save_drain_facts(&e->inv, i);
 		source_set_text(&e->source, text, len);
 	}

@@ -43,4 +43,4 @@ assumes:
     else: {detect: $value}
     effect: the pause is longer or shorter
     source: "valkey-io/valkey sentinel.conf (30000)"
-handover_command: valkey-cli -p 26379 SENTINEL FAILOVER NAME
+handover_command: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow

@@ -44,6 +44,9 @@ def quorum(third_behind=0):
 
 
 HEALTHY.append(quorum())
+# own_answers.py has the cases in which members answer for themselves
+HEALTHY += [Reply(tool, words, "", "permission denied\n", 1) for tool, words in (
+    ("kafka-get-offsets.sh", ""), ("kafka-log-dirs.sh", ""), ("redis-cli", "INFO"), ("redis-cli", "MYID"), ("mysql", "-E"), ("curl", "/patroni"))]
 TOPICS, BROKERS = "kafka-topics.sh", "kafka-broker-api-versions.sh"
 AUDIT, ORDERS = topic("audit", [1, 2, 3], [1, 2, 3]), topic("orders", [1, 2, 3], [1, 2])
 KAFKA_ERROR = "Error while executing topic command : Topic authorization failed.\n"

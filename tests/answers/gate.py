@@ -79,7 +79,7 @@ case("dropped-contact", "a dead contact that the list has dropped is a member th
      dead("p3"), itself(), Reply("curl", "/cluster", patroni(*THREE[:2])), text=("p3",))
 
 case("own-lag", "the lag in the list is up to 10 s old", PRIMARY + " --settled", 1, itself(location=20 << 20)._replace(words="p1:8008/patroni"),
-     itself(received_location=9 << 20), LISTED, text=("p3 lacks 11 MB",))
+     itself(received_location=9 << 20), LISTED, text=("p3 lacks 11.5 MB",))
 
 HEADINGS = "MEMBER_HOST\tMEMBER_STATE\tMEMBER_ROLE\n"
 case("outsider", "a member outside the group knows nothing, and the next one is asked", "can drain m1 --connect 'mysql m1 m2'", 0,
@@ -91,5 +91,5 @@ case("safe", "control for the next one", "can drain n3 --connect etcd", 0, ONE_D
 case("unsettled", "the step is safe, but a member is missing", "can drain n3 --connect etcd --settled", 1, ONE_DOWN, LIST,
      text=("hasn't settled", "bring back n3"), not_text=("instead",))
 case("settled", "all are up", "can drain n3 --connect etcd --settled", 0, ALL_UP, LIST)
-case("wait", "a script reads only the final answer", "can drain n1 --connect etcd --wait 2s --format json", 1, ONE_DOWN, LIST,
+case("wait", "a script reads only the final answer", "can drain n1 --connect etcd --wait 8s --format json", 1, ONE_DOWN, LIST,
      text=(r'\A\{"faultline"', "waiting"), not_text=(r'(?s)"faultline".*"faultline"',))

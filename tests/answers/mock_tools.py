@@ -4,7 +4,7 @@ import os
 import re
 import shlex
 import shutil
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 from program import Miss, check_text
 
@@ -19,6 +19,7 @@ class Reply(NamedTuple):
     err: str = ""
     status: int = 0
     hangs: bool = False
+    later: Optional[str] = None     # replaces `out` from the second time on
 
 
 def tools_with_paths():
@@ -38,6 +39,8 @@ def install(program, replies):
         out = shlex.quote(program.write(f"replies/{number}.out", reply.out))
         err = shlex.quote(program.write(f"replies/{number}.err", reply.err))
         end = "exec sleep 300" if reply.hangs else f"exit {reply.status}"
+        if reply.later is not None:
+            end = f"cat {shlex.quote(program.write(f'replies/{number}.later', reply.later))} >{out}; {end}"
         branches.setdefault(reply.tool, []).append(f"*{shlex.quote(reply.words)}*) cat {out}; cat {err} >&2; {end};;\n")
     for tool, lines in branches.items():
         script = f'#!/bin/sh\ncase "$*" in\n{"".join(lines)}*) echo "no mock for: $*" >&2; exit 64;;\nesac\n'

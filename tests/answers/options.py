@@ -103,7 +103,7 @@ VALUES = {
     "TIME": ("1us", "1s", "1h"), "LEVEL": ("az", "node", "rack", "none"), "LEVELS": ("az",), "SERVICE": ("db", "cache"), "NODES": ("2x1", "5x1"),
     "CODES": ("FL2", "FL3", "FL4"), "GLOB": ("orders-0",), "TEXT": ("words",), "WHEN": ("2999-01-01",), "REV": ("HEAD",),
     "--topology": ("racks.csv",), "--journal": ("other.db",), "--output": ("new.html",), "--keep": ("kept", "reads", "data"),
-    "--assume": ("redis-sentinel-sentinels",), "--format": ("json", "svg"), "--connect": ("kafka",), "--via": ("false",),
+    "--assume": ("redis-sentinel-sentinels",), "--format": ("json", "svg"), "--connect": ("kafka",), "--via": ("false",), "--timeout": ("0s",),
     "--run": ("cat racks.csv",), "--from": ("etcd",), "NAME=KEY": ("line=row",), "NAME": ("named",), "--per": ("topic",), "--how": ("etcd",),
     "--group": ("db",), "--size": ("2", "100x30"), "--panel": ("map",), "--keys": ("?",), "--lesson": ("1",), "ID": ("1",),
     "--file": ("other.yaml",), "--export": ("exported.yaml",), "AGE": ("1s", "0s"), "--projector": ("SECOND",), "--wait": ("2s",),

@@ -4,7 +4,7 @@
   *.jsonl           a command and its answer: see command_cases.py
   imports/*.jsonl   exports and what they become: see import_cases.py
   clusters.py       commands that read a cluster with mock tools: see mock_tools.py
-                    budgets.py, failing_commands.py, gate.py and members.py have more of these
+                    budgets.py, failing_commands.py, gate.py, members.py and own_answers.py have more of these
   exercises.py      solutions of the exercises, cheats, and grading a class
   options.py        every option of every command has an effect
   slides.py         the slides of each lesson, compared with `whatif`
@@ -32,6 +32,7 @@ import gate
 import import_cases
 import members
 import options as option_cases
+import own_answers
 import slides
 from mock_tools import MockCase
 from program import Miss, Program
@@ -43,7 +44,7 @@ TALLY = os.path.join(HERE, "../tools/tally")
 def all_cases():
     assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + gate.CASES + exercises.CASES + slides.CASES + option_cases.CASES
-    cases += agreement.CASES
+    cases += agreement.CASES + own_answers.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
             cases += kind.read(path)
@@ -51,7 +52,7 @@ def all_cases():
 
 
 def is_slow(case):
-    return isinstance(case, MockCase) and any(reply.hangs for reply in case.replies)
+    return isinstance(case, MockCase) and any(reply.hangs for reply in case.replies) and "--timeout" not in case.run
 
 
 def play(path, case):
@@ -66,10 +67,10 @@ def play(path, case):
 
 
 def play_all(path, cases):
-    """Yields each case with its result. The slow ones only wait, so they run beside the others."""
-    with ThreadPoolExecutor() as pool:
-        waiting = [(case, pool.submit(play, path, case)) for case in cases if is_slow(case)]
-        yield from ((case, play(path, case)) for case in cases if not is_slow(case))
+    """Yields each case with its result. Those with mock tools mostly wait, so they run beside the others."""
+    with ThreadPoolExecutor(8) as pool:
+        waiting = [(case, pool.submit(play, path, case)) for case in cases if isinstance(case, MockCase)]
+        yield from ((case, play(path, case)) for case in cases if not isinstance(case, MockCase))
         yield from ((case, result.result()) for case, result in waiting)
 
 

@@ -16,6 +16,7 @@ Without --accept, fails if a part is outdated. The parts:
     page FILE [HEADING]   a Markdown page, or one section of it                 (mdoc)
     codes                 what `faultline explain` says about each code         (Markdown)
     command-reference     the help of each command                              (Markdown)
+    live-sources          what `can --connect` verifies                         (Markdown)
     sources               what `faultline import` reads                         (Markdown)
     comparisons KIND      what real clusters did in new or in fitted scenarios  (Markdown)
     lab-total             the totals of the new scenarios, as sentences         (Markdown)
@@ -493,6 +494,22 @@ def part_sources() -> Iterator[str]:
         yield "| %s | %s |" % (code(kind), about)
 
 
+def part_live_sources() -> Iterator[str]:
+    yield from ["| Source | Members that answer for themselves | Position | Without a position, it assumes that | Timeout | Script tested |",
+                "|---|---|---|---|---|---|"]
+    rows = []
+    for kind in re.findall(r"^  (\S+) +.+$", run("import"), flags=re.M):
+        with open(f"src/exports/kinds/{kind}.yaml", encoding="utf-8") as file:
+            text = file.read()
+        verified = "".join(re.findall(r"^verifies:\n((?:  .*\n)+)", text, flags=re.M))
+        keys = dict(re.findall(r"^(trusts|timeout): (.*)", text, flags=re.M) + re.findall(r'(\w+): "?([^"\n]*)', verified))
+        if "trusts" in keys:
+            rows.append([code(kind), keys.get("members", "none"), keys.get("position", "none"), keys["trusts"],
+                         keys["timeout"] + " s" if "timeout" in keys else "", keys.get("restarted", "no")])
+    for row in sorted(rows, key=lambda row: (row[1] == "none", row[0])):
+        yield "| %s |" % " | ".join(row)
+
+
 # ---- from the schemas ----
 
 def part_keys(name: str, _but: str = "", other: str = "") -> Iterator[str]:
@@ -556,6 +573,7 @@ def part_limits() -> Iterator[str]:
 
 
 PARTS: Dict[str, Callable[..., Iterator[str]]] = {"codes": part_codes, "command-reference": part_command_reference,
+         "live-sources": part_live_sources,
          "sources": part_sources, "synopsis": part_synopsis, "commands": part_commands, "tables": part_tables, "page": page,
          "comparisons": part_comparisons, "keys": part_keys, "limits": part_limits,
          "systems": part_systems, "differences": part_differences,

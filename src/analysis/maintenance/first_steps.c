@@ -91,15 +91,26 @@ static bool has_useful_command(const struct maintenance *x, uint32_t shard)
 	       (sem->move_command && (kills || sem->failover == FAILOVER_OPERATOR));
 }
 
+/* Returns a machine that is up, has caught up, and can lead after the step; or NO_DOMAIN. */
+static domain_id find_successor(const struct maintenance *x, uint32_t shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(x->settled, shard);
+
+	for (uint16_t i = 0; i < shard_size(x->m, shard); i++) {
+		if (!why.replicas[i].live || stops_replica(x, shard, i))
+			continue;
+		if (can_take_over((enum role)shard_roles(x->m, shard)[i]))
+			return shard_places(x->m, shard)[i];
+	}
+	return NO_DOMAIN;
+}
+
 /* Returns whether the step stops a leader that has a command to hand over, and a successor. */
 static bool can_hand_over(const struct maintenance *x, uint32_t shard)
 {
 	if (!has_useful_command(x, shard) || !stops_leader(x, shard))
 		return false;
-	for (uint16_t i = 0; i < shard_size(x->m, shard); i++)
-		if (can_take_over((enum role)shard_roles(x->m, shard)[i]) && !stops_replica(x, shard, i))
-			return true;
-	return false;
+	return find_successor(x, shard) != NO_DOMAIN;
 }
 
 bool lacks_quorum(const struct state *s, uint32_t shard)
@@ -140,14 +151,20 @@ void hand_over_leaders(const struct maintenance *x, const harmed_list *harmed, s
 	state_bring_back(s, places.at, (uint32_t)places.len);
 }
 
-static void add_handover(struct maintenance_answer *ret, uint32_t service, uint32_t shard)
+static void add_handover(const struct maintenance *x, uint32_t shard, struct maintenance_answer *ret)
 {
+	const uint32_t service = model_service_of(x->m, shard);
+
 	VEC_EACH(h, &ret->handovers)
 		if (h->service == service) {
 			h->shards++;
 			return;
 		}
-	vec_push(&ret->handovers, (struct leader_handover){service, 1, shard});
+	vec_push(&ret->handovers, (struct leader_handover){
+		.service = service, .shards = 1, .first = shard,
+		.leader = shard_places(x->m, shard)[state_outcome(x->settled, shard)->leader],
+		.successor = find_successor(x, shard),
+	});
 }
 
 void find_handovers(struct maintenance *x, struct maintenance_answer *ret)
@@ -174,7 +191,7 @@ void find_handovers(struct maintenance *x, struct maintenance_answer *ret)
 		x->solved[i] = !still[shard] && (can_hand_over(x, shard) || !stops_leader(x, shard));
 		x->nsolved += x->solved[i];
 		if (x->solved[i] && can_hand_over(x, shard))
-			add_handover(ret, model_service_of(x->m, shard), shard);
+			add_handover(x, shard, ret);
 	}
 }
 

@@ -205,9 +205,11 @@ void maintenance_check(const struct maintenance_question *q, struct maintenance_
 
 	ret->is_undecided = !has_objection && (x.is_undecided || doubt_check_was_undecided(x.doubts));
 	const bool is_safe = !has_objection && !ret->is_undecided;
-	const bool must_wait = q->needs_settled && has_absent_members(&ret->absent);
+	const bool has_absent = has_absent_members(&ret->absent);
+	const bool must_wait = q->needs_settled && (has_absent || q->has_unasked_members);
 
-	ret->is_unsettled = is_safe && must_wait;
+	ret->is_unsettled = is_safe && must_wait && has_absent;
+	ret->is_unconfirmed = is_safe && must_wait && !has_absent;
 	ret->allowed = is_safe && !must_wait;
 	if (ret->allowed) {
 		describe_risk(&x, ret);

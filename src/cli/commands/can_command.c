@@ -13,9 +13,9 @@
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
 #include "cli/file_arguments_p.h"
-#include "cli/live/connection_p.h"
+#include "cli/live/ask_cluster_p.h"
 #include "cli/live/import_poller_p.h"
-#include "cli/live/known_members_p.h"
+#include "cli/live/printed_commands_p.h"
 #include "cli/options_p.h"
 #include "cli/pipes_p.h"
 #include "cli/read_files_p.h"
@@ -41,6 +41,7 @@ static const struct option_row can_options[] = {
 	LOAD_ROW,
 	CONNECT_ROW,
 	VIA_ROW,
+	TIMEOUT_ROW,
 	OPTION_ROW(0, "dry-run", OPTION_FLAG, dry_run,
 	           .help = "with --connect: print the commands without running them"),
 	FORGET_ROW,
@@ -159,16 +160,16 @@ static bool has_room_for_evicted(const struct maintenance_question *q)
 	return has_room;
 }
 
-typedef VEC(struct member_lag) lag_list;
+typedef VEC(struct seen_member) seen_list;
 
-static void list_lags(const struct command_input *s, lag_list *ret)
+static void list_seen_members(const struct command_input *s, seen_list *ret)
 {
-	ARRAY_EACH(lag, s->imported.lags, s->imported.nlags) {
+	ARRAY_EACH(m, s->imported.members_seen, s->imported.nmembers_seen) {
 		place_id machine;
 
-		if (resolve_place(s->model, lag->domain, strlen(lag->domain), &machine, NULL, 0, NULL) ==
+		if (resolve_place(s->model, m->domain, strlen(m->domain), &machine, NULL, 0, NULL) ==
 		    RESOLVE_OK)
-			vec_push(ret, (struct member_lag){machine, lag->amount});
+			vec_push(ret, (struct seen_member){machine, m->lag, m->contact, m->is_unasked});
 	}
 }
 
@@ -183,6 +184,13 @@ static void list_node_facts(const struct command_input *s, node_fact_list *ret)
 		    RESOLVE_OK)
 			vec_push(ret, (struct node_fact){f->fact, machine, f->name});
 	}
+}
+
+static const char *heading_of_wait(const struct maintenance_answer *a)
+{
+	if (a->handovers.len && !has_absent_members(&a->absent))
+		return "waiting for somebody to hand over the leader, which faultline doesn't do";
+	return "waiting, because the answer is still";
 }
 
 /* Says why the wait goes on, unless that is what it said last. */
@@ -201,7 +209,7 @@ static void note_reason_to_wait(struct waiting *waiting, const struct can_report
 	if (fclose(out) != 0 || !text)
 		out_of_memory(0);
 	if (!waiting->reason || strcmp(waiting->reason, text) != 0)
-		fprintf(error_output(), "waiting, because the answer is still:\n%s", text);
+		fprintf(error_output(), "%s:\n%s", heading_of_wait(report->answer), text);
 	free(waiting->reason);
 	waiting->reason = text;
 }
@@ -225,19 +233,27 @@ static int answer(const struct invocation *in, struct command_input *s)
 		.context = &(struct asked_cluster){.in = in, .input = s},
 	};
 	CLEANUP(maintenance_release) struct maintenance_answer a = {0};
-	CLEANUP(vec_release) lag_list lags = {0};
+	CLEANUP(vec_release) seen_list members = {0};
 	CLEANUP(vec_release) node_fact_list facts = {0};
 	int status = read_step(in, s, &step);
 
 	if (status != EXIT_OK)
 		return status;
+	struct live_source live = {0};
+
+	list_seen_members(s, &members);
+	if (in->set.live) {
+		live = describe_live_source(in->set.live, &s->imported);
+		VEC_EACH(member, &members)
+			q.has_unasked_members |= member->is_unasked;
+	}
 	maintenance_check(&q, &a);
-	list_lags(s, &lags);
 	list_node_facts(s, &facts);
 	print_answer(in, s->out, &(struct can_report){
 		.file = s->source.name, .question = &q, .answer = &a, .now = s->now,
 		.detail = in->set.verbose ? DETAIL_ALL : DETAIL_DECISIVE,
-		.lags = lags.at, .nlags = lags.len,
+		.members = members.at, .nmembers = members.len, .live = in->set.live ? &live : NULL,
+		.trusted = s->imported.trusted, .ntrusted = s->imported.ntrusted,
 		.oldest = in->set.outputs_directory ? (struct old_export){0} : find_old_export(&s->source),
 		.node_facts = facts.at, .nnode_facts = facts.len,
 		.look = look_of_output(in->set.colour),
@@ -251,73 +267,6 @@ static int answer(const struct invocation *in, struct command_input *s)
 
 /* ---- the cluster: files, or the output of a command ---- */
 
-/* Runs the commands, and answers for their outputs. */
-static int answer_for_commands(const struct invocation *in,
-                               const struct import_poller_options *options)
-{
-	CLEANUP(vec_release) word_list words = {0};
-	struct invocation about = *in;
-	struct import_poller *l;
-	int status = import_poller_begin(&l, options);
-
-	if (status != EXIT_OK)
-		return status;
-	import_poller_add_outputs(l, &words);
-	for (size_t i = 0; i < in->nbefore; i++)
-		vec_push(&words, in->words[i]);
-	about.words = words.at;
-	about.nwords = about.nbefore = words.len;
-	about.set.known = options->known;
-	import_poller_set_options(l, &about.set);
-	status = command_input_run(&about);
-	import_poller_end(l);
-	return status;
-}
-
-/* Handles "can drain D... --connect SYSTEM". */
-static int answer_for_connection(const struct invocation *in, struct import_poller_options options)
-{
-	CLEANUP(connection_release) struct connection c;
-	struct invocation connected = *in;
-	int status = connection_open(&c, in);
-	const char *why;
-
-	if (status != EXIT_OK)
-		return status;
-	if (in->set.dry_run) {
-		print_connection(&c);
-		return EXIT_OK;
-	}
-	connected.set.connection = &c;
-	options.runs = c.runs.at;
-	options.nruns = c.runs.len;
-	options.partial = true;
-	options.kind = c.kind;
-	options.elsewhere = c.elsewhere;
-	options.known = known_members_new(&in->set, c.cluster, &why);
-	status = answer_for_commands(&connected, &options);
-	known_members_free(options.known);
-	return status;
-}
-
-/* Handles "can drain D... -- COMMAND": imports the output of the command. */
-static int answer_for_output(const struct invocation *in, struct import_poller_options options)
-{
-	CLEANUP(vec_release) word_list words = {0};
-	CLEANUP(vec_release) polled_list runs = {0};
-	CLEANUP(arena_release) struct arena arena = {0};
-
-	if (in->set.connect)
-		return answer_for_connection(in, options);
-	for (size_t i = in->nbefore; i < in->nwords; i++)
-		vec_push(&words, in->words[i]);
-	const int status = add_own_command(&runs, &words, in->set.via, &arena);
-
-	options.runs = runs.at;
-	options.nruns = runs.len;
-	return status == EXIT_OK ? answer_for_commands(in, &options) : status;
-}
-
 static bool uses_command_output(const struct invocation *in)
 {
 	return in->nbefore && is_action_name(in->words[0]);
@@ -327,9 +276,7 @@ static int answer_once(const struct invocation *in, bool is_repeated)
 {
 	if (!uses_command_output(in))
 		return command_input_run(in);
-	return answer_for_output(in, (struct import_poller_options){
-		.deadline = in->set.waiting ? in->set.waiting->end : 0, .quiet = is_repeated,
-	});
+	return ask_cluster(in, is_repeated);
 }
 
 /* Asks until the answer is yes, or the time has passed. */
@@ -432,10 +379,12 @@ const struct command can_command = {
 		"cluster can't be read. Only its final answer goes to standard output. It stops a command\n"
 		"that hangs at the end of the wait, but allows it at least a minute. With --connect, the\n"
 		"words after -- are options for the system's tools.\n\n"
+		"Name every member in --connect. Each is then asked twice, a second apart, and counts as a\n"
+		"spare only if it answers and has applied what the most advanced one had the first time.\n\n"
 		"  faultline can cluster.yaml drain rack-1 && ssh rack-1 reboot\n"
 		"  faultline can topics.txt brokers.txt kill broker-3 --headroom 1 --wait 30m\n"
 		"  faultline can drain osd.3 -- ceph pg dump --format json\n"
-		"  faultline can drain n1 --connect etcd --settled --wait 30m\n\n"
+		"  faultline can drain n1 --connect 'etcd n1 n2 n3' --settled --wait 30m\n\n"
 		"Exit status: 0 yes; 1 no, can't tell, or a broken file; 2 usage error; 3 read error, or\n"
 		"can't tell because the output of a command is incomplete.\n",
 	.options = can_options,

@@ -2,7 +2,7 @@
 #ifndef CLI_LIVE_CLUSTER_PARTS_P_H
 #define CLI_LIVE_CLUSTER_PARTS_P_H
 
-#include "cli/live/import_poller_p.h"
+#include "cli/live/polled_command_p.h"
 
 /* The progress of a variant in one round. It is zeroed at first. */
 struct part_steps {

@@ -5,29 +5,27 @@
 #ifndef CLI_CONNECTION_P_H
 #define CLI_CONNECTION_P_H
 
+#include "cli/live/filled_command_p.h"
 #include "cli/live/import_poller_p.h"
 
 struct connection {
-	struct arena arena;
+	struct filling given;
 	polled_list runs;
 	word_list contacts;    /* the servers that the user named */
 	const char *kind;      /* of its exports */
 	const char *cluster;   /* identifies the kind of cluster: see settings.cluster */
 	const char *elsewhere; /* what to do if a program is missing, or NULL */
+	double timeout;        /* see import_poller_options */
 };
 
 /*
  * Reads all that a command line says about reaching a cluster: the system and its addresses, which
  * are in --connect or else the words before "--", the options after "--", and --via. Returns a
  * status, after a message if it isn't EXIT_OK. The caller releases `ret` in any case.
+ * `asks_members` adds the commands under `ask` of the kind.
  */
-int connection_open(struct connection *ret, const struct invocation *in);
-static inline void connection_release(struct connection *c)
-{
-	vec_free(&c->runs);
-	vec_free(&c->contacts);
-	arena_release(&c->arena);
-}
+int connection_open(struct connection *ret, const struct invocation *in, bool asks_members);
+void connection_release(struct connection *c);
 /* Adds a command that the user wrote, whose last word can be 2>&1. Returns an exit status. */
 int add_own_command(polled_list *runs, word_list *words, const char *via, struct arena *a);
 /* Prints the commands without secrets, one on each line. */

@@ -3,50 +3,39 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <math.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <sys/wait.h>
+#include <termios.h>
+#include <time.h>
 #include <unistd.h>
 
-#include "base/ascii.h"
-#include "base/process.h"
+#include "base/path.h"
 #include "base/work_limit.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
-#include "cli/live/cluster_parts_p.h"
+#include "cli/live/command_run_p.h"
 #include "cli/live/known_members_p.h"
 #include "cli/options_p.h"
 #include "cli/pipes_p.h"
-#include "exports/exports.h"
 
-#define CHECK_INTERVAL_MS 100 /* milliseconds between checks of the output size */
-#define QUICK_MS 20           /* most commands end in this time, and then the next one starts */
+#define MAX_AT_ONCE 8   /* commands; by default, sshd begins to refuse at 10 open logins */
+#define PAUSE_FACTOR 10 /* the pause after a slow round, as a multiple of the round */
 /* in seconds: */
-#define NOTICE_AFTER 5        /* when the first round names the command that it waits for */
-#define LIMIT 60              /* when a command is stopped */
-#define SILENCE 5             /* the same if one that asks a server has printed nothing */
-#define SLOW_ROUND 10         /* if rounds usually take longer, the pause is longer, too */
-#define PAUSE_FACTOR 10       /* this pause, as a multiple of the round */
+#define QUICK 0.02      /* most commands end in this time, and then the next one starts */
+#define A_MOMENT 1      /* between two samples, and until a command has asked for a password */
+#define NOTICE_AFTER 7  /* when the first round names the command that it waits for */
+#define SLOW_ROUND 10   /* if rounds usually take longer, the pause is longer, too */
 
 /* A command, and its output in the temporary directory. */
 struct poll_output {
-	char *current_path;    /* path of the last complete output */
-	char *next_path;       /* path of the output from the current round */
-	size_t variant;        /* index of the variant that was tried last */
-	size_t tried;          /* number of variants that failed in this round */
-	bool worked;           /* there is an output */
-	bool unanswered;       /* it is empty, because its server has not answered yet */
-	bool fresh;            /* the output is from the current round */
-	bool failed;           /* the last run failed; if it is `fresh`, it printed an output anyway */
-	bool doubted;          /* it is among the failed commands of the poller */
-	double longest, shortest; /* seconds that the command took when it worked */
-	struct strbuf why;     /* the first failure of this round, of several variants */
-	bool not_found;        /* `why` is only that a program is missing */
-	bool refused;          /* a variant failed because the cluster doesn't support or permit it */
+	struct command_run run; /* writes the output of the current round */
+	char *current_path;     /* of the last complete output */
+	bool is_due;            /* in the current round */
+	bool worked;            /* there is an output */
+	bool unanswered;        /* it is empty, because its server has not answered yet */
+	bool doubted;           /* it is among the failed commands of the poller */
 };
 
 /* A server that didn't answer a command: see polled_command.line. */
@@ -55,40 +44,34 @@ struct failed_request { const char *server, *line; };
 struct import_poller {
 	struct import_poller_options options;
 	char *folder;
-	char *errors;                 /* path of the running command's standard error */
 	struct poll_output *outputs;  /* [options.nruns] */
-	size_t running;               /* index of the running command, or nruns */
-	/* the first round: the user waits for it, and commands can ask for a password */
-	bool first;
+	struct poll_round round;
+	/* the commands that run side by side, and the next of them to start; all nruns if idle */
+	size_t group, unstarted, group_end;
+	int terminal;                 /* where commands can ask for a password, or -1 */
+	bool has_prompted;            /* one has, so they run one at a time while the user waits */
 	bool start_failed;            /* the first failure was that a program could not be started */
-	struct process process;
-	struct part_steps steps;      /* of the running command */
 	struct strbuf failure;        /* the first failure of this round */
-	double run_start, variant_start, round_start; /* times from monotonic_now */
+	word_list noted;              /* the others that were printed */
+	struct arena arena;
+	double round_start, round_end, group_start; /* times from monotonic_now */
 	bool interrupted;             /* a failure has ended this round: see `options.partial` */
 	bool has_failed;              /* the last complete round had a failure */
 	double next_round;            /* when it begins */
 	double work;                  /* seconds that the commands of this round took that worked */
 	word_list answered;           /* command lines that any server has answered */
 	VEC(struct failed_request) silent; /* servers that did not answer in this round */
+	word_list late;               /* those that reached the timeout, and aren't asked again */
 	word_list reported;           /* those that were passed on: see report_silent_servers() */
 	struct failed_commands failed; /* in the last round; their texts are those of `options` */
 };
 
+static bool is_question(const struct polled_command *c)
+{
+	return c->failure_rule == IS_QUESTION;
+}
+
 /* ---- files ---- */
-
-static const char *base_name(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash && slash[1] ? slash + 1 : path;
-}
-
-/* Returns the name of an output: that of the program, unless it has its own. */
-static const char *output_name(const struct polled_command *c)
-{
-	return c->name ? c->name : base_name(c->variants->program);
-}
 
 static char *path_in(const struct import_poller *l, const char *name, unsigned number,
                      const char *end)
@@ -112,16 +95,19 @@ static bool make_folder(struct import_poller *l)
 	l->folder = folder.text;
 	if (!mkdtemp(l->folder))
 		return false;
-	l->errors = path_in(l, "errors", 1, ".log");
 	l->outputs = xcalloc(l->options.nruns, sizeof(*l->outputs));
 	for (size_t i = 0; i < l->options.nruns; i++) {
-		const char *name = output_name(&l->options.runs[i]);
+		const char *name = polled_output_name(&l->options.runs[i]);
 		unsigned number = 1;
 
 		for (size_t k = 0; k < i; k++)
-			number += !strcmp(output_name(&l->options.runs[k]), name);
+			number += !strcmp(polled_output_name(&l->options.runs[k]), name);
 		l->outputs[i].current_path = path_in(l, name, number, "");
-		l->outputs[i].next_path = path_in(l, name, number, ".next");
+		l->outputs[i].run = (struct command_run){
+			.command = &l->options.runs[i],
+			.output_path = path_in(l, name, number, ".next"),
+			.errors_path = path_in(l, name, number, ".errors"),
+		};
 	}
 	return true;
 }
@@ -138,10 +124,9 @@ static void remove_files(const struct import_poller *l)
 {
 	for (size_t i = 0; l->outputs && i < l->options.nruns; i++) {
 		unlink(l->outputs[i].current_path);
-		unlink(l->outputs[i].next_path);
+		unlink(l->outputs[i].run.output_path);
+		unlink(l->outputs[i].run.errors_path);
 	}
-	if (l->errors)
-		unlink(l->errors);
 	rmdir(l->folder);
 }
 
@@ -149,8 +134,12 @@ static void on_end(int sig)
 {
 	const struct import_poller *l = unfinished;
 
-	if (l && l->process.pid)
-		kill(l->process.apart ? -l->process.pid : l->process.pid, sig);
+	for (size_t i = 0; l && i < l->options.nruns; i++) {
+		const struct process *p = &l->outputs[i].run.process;
+
+		if (p->pid)
+			kill(p->apart ? -p->pid : p->pid, sig);
+	}
 	if (l)
 		remove_files(l);
 	raise(sig); /* the default action applies, because of SA_RESETHAND */
@@ -172,124 +161,12 @@ static void clean_up_on_signals(struct import_poller *l)
 	}
 }
 
-/* ---- commands ---- */
-
-static int open_new(const char *path)
-{
-	return open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-}
-
-static const struct polled_command *running_command(const struct import_poller *l)
-{
-	return &l->options.runs[l->running];
-}
-
-static const struct polled_variant *running_variant(const struct import_poller *l)
-{
-	return &running_command(l)->variants[l->outputs[l->running].variant];
-}
-
-static const char *running_program(const struct import_poller *l)
-{
-	return base_name(running_variant(l)->program);
-}
-
-static double running_seconds(const struct import_poller *l)
-{
-	return monotonic_now() - l->run_start;
-}
-
-static uintmax_t size_of(const char *path)
-{
-	struct stat st;
-
-	return stat(path, &st) == 0 ? (uintmax_t)st.st_size : 0;
-}
-
-/* Starts the current step of the running variant. Returns false with errno if that fails. */
-static bool start_step(struct import_poller *l)
-{
-	const char *path = l->outputs[l->running].next_path;
-	struct program program = {
-		.words = part_steps_words(&l->steps, running_variant(l)),
-		.in = -1,
-		.out = part_steps_append(&l->steps) ? open(path, O_WRONLY | O_APPEND | O_CLOEXEC) :
-		                                      open_new(path),
-		.errors = open_new(l->errors),
-		.apart = !l->first,
-	};
-	const int errors = program.errors;
-
-	if (running_command(l)->messages)
-		program.errors = program.out;
-	l->run_start = monotonic_now();
-	bool ok = program.out >= 0 && errors >= 0 && process_begin(&l->process, &program);
-	int error = errno;
-
-	if (program.out >= 0)
-		close(program.out);
-	if (errors >= 0)
-		close(errors);
-	errno = error;
-	return ok;
-}
-
-/* Starts the current variant of the running command. Returns false with errno if that fails. */
-static bool start_command(struct import_poller *l)
-{
-	const struct polled_variant *variant = running_variant(l);
-	const char *shown = variant->parts ? variant->parts->shown : variant->shown;
-
-	part_steps_release(&l->steps);
-	l->variant_start = monotonic_now();
-	if (!start_step(l))
-		return false;
-	if (l->first && shown && !l->options.quiet)
-		fprintf(error_output(), "running: %s\n", shown);
-	return true;
-}
-
-/* Returns how well a line explains a failure. Stack traces and codes follow the cause. */
-static int rank_message(const char *line)
-{
-	if (!line[strspn(line, " \t")])
-		return 0;
-	if (*line == ' ' || *line == '\t')
-		return 1;
-	return ascii_casestr(line, "error") ? 3 : 2;
-}
-
-/* Adds the last line with an error that the command wrote to standard error, or else its last. */
-static void add_last_error(const struct import_poller *l, struct strbuf *ret)
-{
-	const char *path = running_command(l)->messages ? l->outputs[l->running].next_path : l->errors;
-	FILE *errors = fopen(path, "r");
-	char line[512], last[512] = "";
-
-	while (errors && fgets(line, sizeof(line), errors)) {
-		line[strcspn(line, "\r\n")] = '\0';
-		if (rank_message(line) && rank_message(line) >= rank_message(last))
-			memcpy(last, line, sizeof(last));
-	}
-	if (errors)
-		fclose(errors);
-	sb_addf(ret, "%s%s", *last ? ": " : "", last);
-}
-
 /* ---- servers ---- */
 
 static void add_word(word_list *list, const char *word)
 {
 	if (word && !list_has(list, word))
 		vec_push(list, word);
-}
-
-static bool is_silent(const struct import_poller *l, const char *server)
-{
-	for (size_t i = 0; i < l->silent.len; i++)
-		if (!strcmp(l->silent.at[i].server, server))
-			return true;
-	return false;
 }
 
 static bool has_empty_output(const struct import_poller *l, const char *server)
@@ -310,14 +187,16 @@ static void add_empty_outputs(struct import_poller *l)
 		const struct polled_command *c = &l->options.runs[i];
 		struct poll_output *o = &l->outputs[i];
 
-		if (o->worked || o->not_found || !c->variants->server || !list_has(&l->answered, c->line))
+		if (o->worked || o->run.is_missing || !c->variants->server)
 			continue;
-		int fd = open_new(o->current_path);
+		if (!list_has(&l->answered, c->line))
+			continue;
+		int fd = open(o->current_path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 
 		o->worked = o->unanswered = fd >= 0 && close(fd) == 0;
 		for (size_t k = 0; k < l->options.nruns; k++) /* for its time limit */
-			if (!strcmp(l->options.runs[k].line, c->line) && l->outputs[k].longest > o->longest)
-				o->longest = l->outputs[k].longest;
+			if (!strcmp(l->options.runs[k].line, c->line))
+				o->run.longest = MAX(o->run.longest, l->outputs[k].run.longest);
 	}
 }
 
@@ -341,34 +220,43 @@ static bool report_silent_servers(struct import_poller *l, bool ended)
 
 /* ---- failures ---- */
 
-/* Keeps the first failure for the end of the round. The user sees all of the first round. */
+/* Keeps the first failure for the end of the round. A user who waits sees all. */
 static void report_failure(struct import_poller *l, const char *why)
 {
-	if (!l->failure.len)
+	if (!*why || !strcmp(sb_text(&l->failure), why))
+		return;
+	if (!l->failure.len) {
 		sb_add(&l->failure, why);
-	else if (l->first && strcmp(sb_text(&l->failure), why) != 0)
+	} else if (l->round.is_awaited && !list_has(&l->noted, why)) {
+		vec_push(&l->noted, arena_strdup(&l->arena, why));
 		print_note("%s", why);
+	}
 }
 
 /* Returns whether a command can't be used here at all, which says nothing about the cluster. */
 static bool is_unavailable(const struct poll_output *o)
 {
-	return o->not_found || o->refused;
+	return o->run.is_missing || o->run.was_refused;
 }
 
-static void note_missing_optional(const struct import_poller *l)
+static void report_missing_output(struct import_poller *l, const struct poll_output *o)
 {
-	const struct poll_output *o = &l->outputs[l->running];
+	const struct polled_command *c = o->run.command;
+	const bool is_optional = c->failure_rule == FAILS_IF_NOT_AVAILABLE && is_unavailable(o);
 
-	/* after another failure, that has the cause */
 	if (!l->failure.len)
-		print_note("%s; going on without %s", sb_text(&o->why), output_name(running_command(l)));
+		l->start_failed = o->run.is_missing;
+	if (!l->round.is_first || !is_optional)
+		report_failure(l, sb_text(&o->run.why));
+	else if (!l->failure.len) /* after another failure, that has the cause */
+		print_note("%s; going on without %s", sb_text(&o->run.why), polled_output_name(c));
+	l->interrupted = !l->options.partial;
 }
 
 static bool has_fresh_output(const struct import_poller *l, const char *line)
 {
 	for (size_t i = 0; i < l->options.nruns; i++)
-		if (l->outputs[i].fresh && !strcmp(l->options.runs[i].line, line))
+		if (l->outputs[i].run.has_output && !strcmp(l->options.runs[i].line, line))
 			return true;
 	return false;
 }
@@ -378,19 +266,21 @@ static bool raises_doubt(const struct import_poller *l, size_t i)
 {
 	const struct polled_command *c = &l->options.runs[i];
 	const struct poll_output *o = &l->outputs[i];
-	const bool is_old = o->worked && !o->fresh; /* which would look like a current output */
+	const bool is_old = o->worked && !o->run.has_output; /* which would look like a current output */
 
-	if (!o->failed)
+	if (!o->run.has_failed)
 		return false;
 	switch (c->failure_rule) {
 	case FAILS_IF_MEMBER_IS_DOWN:
-		return is_old || (!o->fresh && !o->not_found);
+		return is_old || (!o->run.has_output && !o->run.is_missing);
 	case FAILS_IF_NOT_AVAILABLE:
 		return is_old || !is_unavailable(o);
 	case ONLY_CONFIRMS:
 		return false;
+	case IS_QUESTION:
+		return o->run.was_stopped && !c->is_for_each;
 	case FAILS_IF_SERVER_IS_DOWN:
-		return o->fresh || o->not_found || !has_fresh_output(l, c->line);
+		return o->run.has_output || o->run.is_missing || !has_fresh_output(l, c->line);
 	default:
 		return true;
 	}
@@ -404,14 +294,14 @@ static bool list_failed_commands(struct import_poller *l)
 	vec_clear(&l->failed.all);
 	for (size_t i = 0; i < l->options.nruns; i++) {
 		struct poll_output *o = &l->outputs[i];
-		const struct polled_variant *variant = &l->options.runs[i].variants[o->variant];
+		const struct polled_variant *variant = variant_of_run(&o->run);
 		bool doubted = raises_doubt(l, i);
 
 		changed |= doubted != o->doubted;
 		o->doubted = doubted;
 		if (doubted)
 			vec_push(&l->failed.all, (struct failed_command){
-				.name = base_name(variant->program), .kind = l->options.kind,
+				.name = path_file_name(variant->program), .kind = l->options.kind,
 				.run = variant->shown,
 			});
 	}
@@ -422,7 +312,7 @@ static bool list_failed_commands(struct import_poller *l)
 
 static bool is_idle(const struct import_poller *l)
 {
-	return l->running == l->options.nruns;
+	return l->group == l->options.nruns;
 }
 
 static bool same_text(const char *a, const char *b)
@@ -451,10 +341,10 @@ static double pause_after_round(const struct import_poller *l)
 				 round = monotonic_now() - l->round_start;
 	/* rounds begin that often, with a rest between them */
 	const double rest = round < every / 2 ? every - round : every / 2;
-	double usual = 0, pause = l->first ? 0 : l->work;
+	double usual = 0, pause = l->round.is_first ? 0 : l->work;
 
 	for (size_t i = 0; i < l->options.nruns; i++)
-		usual += l->outputs[i].shortest;
+		usual += l->outputs[i].run.shortest;
 	if (usual > SLOW_ROUND)
 		pause = usual * PAUSE_FACTOR;
 	return l->options.gentle && pause > rest ? pause : rest;
@@ -468,19 +358,20 @@ static bool end_round(struct import_poller *l, struct strbuf *trouble)
 {
 	bool changed = false;
 
-	l->running = l->options.nruns;
-	l->next_round = monotonic_now() + pause_after_round(l);
+	l->group = l->options.nruns;
+	l->round_end = monotonic_now();
+	l->next_round = l->round_end + pause_after_round(l);
 	for (size_t i = 0; i < l->options.nruns && !l->interrupted; i++) {
 		struct poll_output *o = &l->outputs[i];
 
-		if (!o->fresh)
+		if (!o->is_due || !o->run.has_output)
 			continue;
 		o->worked = true;
 		o->unanswered = false;
-		if (!same_text(o->next_path, o->current_path))
-			changed |= rename(o->next_path, o->current_path) == 0;
+		if (!same_text(o->run.output_path, o->current_path))
+			changed |= rename(o->run.output_path, o->current_path) == 0;
 	}
-	if (l->first)
+	if (l->round.is_first)
 		add_empty_outputs(l);
 	sb_add(trouble, sb_text(&l->failure));
 	l->has_failed = l->failure.len > 0;
@@ -488,305 +379,172 @@ static bool end_round(struct import_poller *l, struct strbuf *trouble)
 	return report_silent_servers(l, true) || changed;
 }
 
-static bool run_next(struct import_poller *l, size_t next, struct strbuf *trouble);
+/* ---- groups of commands that run side by side ---- */
 
-/* Chooses another name of a missing program, else another command or server, if any is left. */
-static bool choose_variant(struct import_poller *l, bool missing)
+static void note_silent_servers(struct import_poller *l, const struct polled_command *c,
+                                const word_list *servers)
 {
-	const struct polled_command *c = running_command(l);
-	struct poll_output *o = &l->outputs[l->running];
-	const struct polled_variant *failed = &c->variants[o->variant];
-
-	while (++o->tried < c->nvariants) {
-		o->variant = (o->variant + 1) % c->nvariants;
-		const struct polled_variant *next = &c->variants[o->variant];
-
-		if (missing ? strcmp(failed->program, next->program) != 0 :
-		              failed->way != next->way || failed->server != next->server)
-			return true;
+	VEC_EACH(server, servers) {
+		vec_push(&l->silent, (struct failed_request){*server, c->line});
+		add_word(&l->round.failing, *server);
 	}
-	o->variant = (o->variant + 1) % c->nvariants;
-	return false;
 }
 
-/* Handles a failure: tries another variant, continues with the next command, or ends the round. */
-static bool handle_failure(struct import_poller *l, const struct strbuf *why, bool missing,
-                           struct strbuf *trouble)
+static void collect_result(struct import_poller *l, const struct poll_output *o)
 {
-	struct poll_output *o = &l->outputs[l->running];
+	const struct command_run *run = &o->run;
 
-	if (!missing && running_variant(l)->server)
-		vec_push(&l->silent, (struct failed_request){
-			running_variant(l)->server, running_command(l)->line,
-		});
-	if (!o->why.len || (o->not_found && !missing)) {
-		sb_clear(&o->why);
-		sb_add(&o->why, sb_text(why));
-		o->not_found = missing;
+	VEC_EACH(server, &run->late_servers)
+		add_word(&l->late, *server);
+	report_failure(l, sb_text(&run->warning));
+	if (!run->has_output)
+		report_missing_output(l, o);
+	if (is_question(run->command)) /* the import finds out which member was silent */
+		return;
+	note_silent_servers(l, run->command, &run->failed_servers);
+	note_silent_servers(l, run->command, &run->late_servers);
+	if (!run->has_output)
+		return;
+	add_word(&l->answered, run->command->line);
+	add_word(&l->round.answering, variant_of_run(run)->server);
+}
+
+/* Results are collected in the order of the commands, whichever has ended first. */
+static void collect_group(struct import_poller *l)
+{
+	double longest = 0;
+
+	for (size_t i = l->group; i < l->group_end; i++) {
+		const struct poll_output *o = &l->outputs[i];
+
+		if (o->is_due)
+			collect_result(l, o);
+		if (o->is_due && o->run.has_output)
+			longest = MAX(longest, o->run.took);
 	}
-	while (choose_variant(l, missing)) {
-		if (start_command(l))
-			return false;
-		missing = true;
+	l->work += longest;
+}
+
+static void begin_group(struct import_poller *l, size_t first)
+{
+	const struct polled_command *runs = l->options.runs;
+
+	l->group = l->unstarted = first;
+	l->group_start = monotonic_now();
+	for (l->group_end = first + 1; l->group_end < l->options.nruns; l->group_end++) {
+		const struct polled_command *next = &runs[l->group_end];
+
+		if (!next->is_for_each || strcmp(next->line, runs[first].line) != 0)
+			break;
 	}
-	o->failed = true;
-	if (!l->failure.len)
-		l->start_failed = o->not_found;
-	if (l->first && running_command(l)->failure_rule == FAILS_IF_NOT_AVAILABLE && is_unavailable(o))
-		note_missing_optional(l);
+}
+
+static bool has_echo(int terminal)
+{
+	struct termios modes;
+
+	return tcgetattr(terminal, &modes) != 0 || (modes.c_lflag & ECHO);
+}
+
+/* Commands that ask for passwords at once would garble them. The first one shows if they do. */
+static size_t count_allowed_runs(const struct import_poller *l)
+{
+	if (!l->round.is_awaited || l->terminal < 0)
+		return MAX_AT_ONCE;
+	const bool may_prompt = !l->round.answering.len && monotonic_now() < l->group_start + A_MOMENT;
+
+	return l->has_prompted || may_prompt ? 1 : MAX_AT_ONCE;
+}
+
+static void start_run(struct import_poller *l, struct poll_output *o)
+{
+	const struct polled_command *c = o->run.command;
+
+	if (is_question(c) && !l->answered.len) /* no export has the members */
+		o->is_due = false;
+	if (!o->is_due)
+		return;
+	if (c->is_for_each && list_has(&l->late, c->variants->server))
+		command_run_skip(&o->run);
 	else
-		report_failure(l, sb_text(&o->why));
-	l->interrupted = !l->options.partial;
-	return l->interrupted ? end_round(l, trouble) : run_next(l, l->running + 1, trouble);
+		command_run_begin(&o->run, &l->round);
 }
 
-/* A command that has never worked is tried again as long as its missing output is a doubt. */
-static bool runs_again(const struct import_poller *l, size_t i)
+/* Returns whether all commands of the group have ended. */
+static bool update_group(struct import_poller *l)
 {
-	return !l->options.runs[i].once && (l->outputs[i].worked || l->outputs[i].doubted);
+	size_t active = 0;
+
+	l->round.is_prompting = l->round.is_awaited && l->terminal >= 0 && !has_echo(l->terminal);
+	l->has_prompted |= l->round.is_prompting;
+	for (size_t i = l->group; i < l->unstarted; i++) {
+		struct command_run *run = &l->outputs[i].run;
+
+		if (command_run_is_active(run))
+			command_run_update(run, &l->round);
+		active += command_run_is_active(run);
+	}
+	while (l->unstarted < l->group_end && active < count_allowed_runs(l)) {
+		struct poll_output *o = &l->outputs[l->unstarted++];
+
+		start_run(l, o);
+		active += command_run_is_active(&o->run);
+	}
+	return !active;
 }
 
-/* Starts a command and the following ones until one runs. Returns whether outputs have changed. */
-static bool run_next(struct import_poller *l, size_t next, struct strbuf *trouble)
+static void sleep_briefly(void)
 {
-	while (next < l->options.nruns && !l->first && !runs_again(l, next))
-		next++;
-	l->running = next;
-	if (is_idle(l))
-		return end_round(l, trouble);
-	const struct polled_command *c = running_command(l);
-	struct poll_output *o = &l->outputs[next];
-
-	o->tried = 0;
-	sb_clear(&o->why);
-	o->fresh = o->failed = o->refused = false;
-	/*
-	 * begin with a server that has not failed in this round: the others would fail again, after a
-	 * timeout, and the messages of a command can look like an answer
-	 */
-	for (size_t i = 0; i < c->nvariants && running_variant(l)->server &&
-	                   is_silent(l, running_variant(l)->server); i++)
-		o->variant = (o->variant + 1) % c->nvariants;
-	if (start_command(l))
-		return false;
-
-	CLEANUP(sb_release) struct strbuf why = {0};
-	/* otherwise, it is the system that can't run another process now */
-	bool missing = errno != EAGAIN && errno != ENOMEM && errno != EMFILE && errno != ENFILE &&
-	               errno != ENOSPC;
-	if (errno == ENOENT && l->options.elsewhere)
-		sb_addf(&why, "'%s' is not installed here. %s", running_program(l), l->options.elsewhere);
-	else
-		sb_addf(&why, "can't run '%s': %s", running_program(l), strerror(errno));
-	return handle_failure(l, &why, missing, trouble);
+	nanosleep(&(struct timespec){.tv_nsec = 2000000}, NULL);
 }
 
-static bool start_round(struct import_poller *l, struct strbuf *trouble)
+/* Goes on until a command isn't quick. Returns whether the outputs have changed. */
+static bool continue_round(struct import_poller *l, struct strbuf *trouble)
+{
+	double end = monotonic_now() + QUICK;
+	bool changed = false;
+
+	while (!is_idle(l) && monotonic_now() < end) {
+		if (!update_group(l)) {
+			sleep_briefly();
+			continue;
+		}
+		collect_group(l);
+		changed |= report_silent_servers(l, false);
+		if (l->interrupted || l->group_end == l->options.nruns)
+			changed |= end_round(l, trouble);
+		else
+			begin_group(l, l->group_end);
+		end = monotonic_now() + QUICK;
+	}
+	return changed;
+}
+
+static void start_round(struct import_poller *l)
 {
 	sb_clear(&l->failure);
 	vec_clear(&l->silent);
+	vec_clear(&l->late);
+	vec_clear(&l->round.answering);
+	vec_clear(&l->round.failing);
 	l->interrupted = false;
 	l->work = 0;
 	l->round_start = monotonic_now();
-	return run_next(l, 0, trouble);
-}
+	for (size_t i = 0; i < l->options.nruns; i++) {
+		struct poll_output *o = &l->outputs[i];
+		/* a command that has never worked is tried again while its missing output is a doubt */
+		const bool runs_again = !o->run.command->once && (o->worked || o->doubted);
 
-/*
- * Returns whether the output of a command that failed can be used. Some tools fail if a member is
- * down, and print the others.
- */
-static bool is_answer(const struct import_poller *l)
-{
-	CLEANUP(source_release) struct source output = {0};
-	const char *why;
-
-	return read_named_file(&output, l->outputs[l->running].next_path, &why) && output.len &&
-	       export_is_known(output.text, output.len);
-}
-
-/* Returns whether a file of the running command has a message that it isn't available. */
-static bool has_refusal(const char *path)
-{
-	CLEANUP(source_release) struct source messages = {0};
-	const char *why;
-
-	return read_named_file(&messages, path, &why) && is_refusal(messages.text, messages.len);
-}
-
-#define LARGEST_REFUSED ((uintmax_t)1 << 20) /* bytes of an output that is read on trial */
-
-/* Returns whether the output can't be imported, and another server is left to ask. */
-static bool needs_other_server(const struct import_poller *l)
-{
-	const struct polled_command *c = running_command(l);
-	const struct poll_output *o = &l->outputs[l->running];
-	CLEANUP(source_release) struct source output = {0};
-	bool has_other = false;
-	const char *why;
-
-	for (size_t i = 1; o->tried + i < c->nvariants; i++)
-		has_other |= c->variants[(o->variant + i) % c->nvariants].server !=
-		             running_variant(l)->server;
-	return has_other && !c->messages && size_of(o->next_path) <= LARGEST_REFUSED &&
-	       read_named_file(&output, o->next_path, &why) &&
-	       !export_is_usable(output.text, output.len);
-}
-
-/* Adds why a run has no complete output. */
-static void describe_failure(const struct import_poller *l, int status, struct strbuf *ret)
-{
-	const char *name = running_program(l);
-
-	if (exited_successfully(status))
-		sb_addf(ret, "'%s' printed nothing", name);
-	else if (WIFSIGNALED(status))
-		sb_addf(ret, "'%s' was killed by signal %d", name, WTERMSIG(status));
-	else
-		sb_addf(ret, "'%s' failed, with status %d", name, WEXITSTATUS(status));
-	add_last_error(l, ret);
-}
-
-/* Returns whether a shell, or the program that should run the command, didn't find it. */
-static bool is_not_found(int exit_status, const char *why)
-{
-	return exit_status == 127 || strstr(why, "executable file not found") ||
-	       strstr(why, "command not found") || (exit_status == 126 && strstr(why, "no such file"));
-}
-
-/* Keeps the output of the running command, and goes on. Returns whether outputs have changed. */
-static bool take_output(struct import_poller *l, struct strbuf *trouble)
-{
-	struct poll_output *o = &l->outputs[l->running];
-	const double took = monotonic_now() - l->variant_start;
-
-	o->longest = took > o->longest ? took : o->longest;
-	/* in the first round, the user can have typed a password */
-	if (!l->first)
-		o->shortest = o->shortest > 0 && o->shortest < took ? o->shortest : took;
-	l->work += took;
-	o->fresh = true;
-	add_word(&l->answered, running_command(l)->line);
-	bool changed = report_silent_servers(l, false);
-	return run_next(l, l->running + 1, trouble) || changed;
-}
-
-/* Goes on with the running command after a step. Returns whether the outputs have changed. */
-static bool start_next_step(struct import_poller *l, int status, struct strbuf *trouble)
-{
-	CLEANUP(sb_release) struct strbuf why = {0};
-
-	if (!exited_successfully(status)) { /* without a list of parts, the import has a doubt */
-		describe_failure(l, status, &why);
-		report_failure(l, sb_text(&why));
-		sb_clear(&why);
+		o->is_due = l->round.is_first || runs_again;
 	}
-	if (start_step(l))
-		return false;
-	sb_addf(&why, "can't run '%s': %s", running_program(l), strerror(errno));
-	return handle_failure(l, &why, false, trouble);
-}
-
-/* Handles the end of a run. Returns whether the outputs have changed. */
-static bool handle_command_end(struct import_poller *l, int status, struct strbuf *trouble)
-{
-	struct poll_output *o = &l->outputs[l->running];
-	const struct polled_command *c = running_command(l);
-	CLEANUP(sb_release) struct strbuf why = {0};
-	const bool has_failed = WIFEXITED(status) && WEXITSTATUS(status);
-	const bool empty = !size_of(o->next_path);
-
-	if (part_steps_advance(&l->steps, running_variant(l), exited_successfully(status),
-	                       o->next_path))
-		return start_next_step(l, status, trouble);
-	if (exited_successfully(status) && !empty && !needs_other_server(l))
-		return take_output(l, trouble);
-	if (exited_successfully(status) && !empty)
-		sb_addf(&why, "%s doesn't know the cluster", running_variant(l)->server);
-	else
-		describe_failure(l, status, &why);
-	o->refused |= has_refusal(l->errors) || (!empty && !is_answer(l) && has_refusal(o->next_path));
-	const bool missing =
-		has_failed && l->options.partial && is_not_found(WEXITSTATUS(status), sb_text(&why));
-
-	if (!has_failed || missing || empty || c->failure_rule == FAILS_IF_NOT_AVAILABLE ||
-	    !(c->messages || is_answer(l)))
-		return handle_failure(l, &why, missing, trouble);
-	o->failed = true;
-	if (c->failure_rule != FAILS_IF_MEMBER_IS_DOWN)
-		report_failure(l, sb_text(&why));
-	return take_output(l, trouble);
-}
-
-/* Returns whether the running command asks a single server, and others are asked, too. */
-static bool asks_one_of_several(const struct import_poller *l)
-{
-	const char *server = running_variant(l)->server;
-	bool several = false;
-
-	for (size_t i = 0; i < l->options.nruns && server; i++)
-		for (size_t k = 0; k < l->options.runs[i].nvariants; k++) {
-			const char *other = l->options.runs[i].variants[k].server;
-
-			several |= other && strcmp(other, server) != 0;
-		}
-	return several && !strchr(server, ','); /* the tool itself tries those of a list */
-}
-
-/*
- * Returns how many seconds the running command may take. The first round waits for slow ones.
- * Later, a server that is down must not delay the news of that: tools can wait for minutes to
- * connect. Those whose messages count wait for other members.
- */
-static double time_limit(const struct import_poller *l, bool silent)
-{
-	const double usual = 3 * l->outputs[l->running].longest;
-	const bool answers_at_once =
-		usual > 0 && asks_one_of_several(l) && !running_command(l)->messages;
-	const double least = silent && answers_at_once ? SILENCE : LIMIT;
-
-	if (running_command(l)->once || (l->first && !l->options.partial))
-		return l->options.deadline > 0 ? fmax(l->options.deadline - l->run_start, LIMIT) :
-		                                 HUGE_VAL;
-	return usual > least ? usual : least;
-}
-
-/*
- * Stops a command whose output is too large, because it could fill the disk, or that hangs. Returns
- * whether the outputs have changed.
- */
-static bool stop_if_unusual(struct import_poller *l, struct strbuf *trouble)
-{
-	CLEANUP(sb_release) struct strbuf why = {0};
-	const uintmax_t size = size_of(l->outputs[l->running].next_path);
-	const double limit = time_limit(l, !size);
-
-	if (size > MAX_FILE_BYTES)
-		sb_addf(&why, "the output of '%s' is too large", output_name(running_command(l)));
-	else if (running_seconds(l) <= limit)
-		return false;
-	else if (limit < LIMIT)
-		sb_addf(&why, "'%s' got no answer from %s", running_program(l), running_variant(l)->server);
-	else if (l->options.deadline > 0 && monotonic_now() >= l->options.deadline)
-		sb_addf(&why, "'%s' was stopped, because the time of --wait has passed", running_program(l));
-	else
-		sb_addf(&why, "'%s' did not end within %s", running_program(l),
-		        limit > LIMIT ? "three times its usual time" : "a minute");
-	process_stop(&l->process);
-	return handle_failure(l, &why, false, trouble);
+	begin_group(l, 0);
 }
 
 bool import_poller_update(struct import_poller *l, struct strbuf *trouble)
 {
-	bool changed = false;
-	int status;
-
 	if (is_idle(l) && monotonic_now() >= l->next_round)
-		changed = start_round(l, trouble);
-	while (!is_idle(l) && process_has_ended(&l->process, QUICK_MS, &status))
-		changed |= handle_command_end(l, status, trouble);
-	if (!is_idle(l))
-		changed |= stop_if_unusual(l, trouble);
-	return changed;
+		start_round(l);
+	return continue_round(l, trouble);
 }
 
 bool import_poller_has_failed(const struct import_poller *l)
@@ -794,30 +552,65 @@ bool import_poller_has_failed(const struct import_poller *l)
 	return l->has_failed;
 }
 
-/* ---- begin and end ---- */
+/* ---- rounds for which the user waits ---- */
+
+static void await_round(struct import_poller *l, struct strbuf *trouble)
+{
+	size_t noticed = SIZE_MAX;
+
+	l->round.is_awaited = true;
+	while (!is_idle(l)) {
+		const struct polled_command *c = &l->options.runs[l->group];
+		const bool is_slow = monotonic_now() > l->group_start + NOTICE_AFTER;
+
+		if (is_slow && noticed != l->group && !l->has_prompted) {
+			print_note("still waiting for '%s'; Ctrl-C ends this", path_file_name(c->variants->program));
+			noticed = l->group;
+		}
+		continue_round(l, trouble);
+	}
+	l->round.is_awaited = false;
+}
+
+static bool has_positions(const struct poll_output *o)
+{
+	return o->run.command->runs_twice && o->run.has_output;
+}
+
+bool import_poller_has_positions(const struct import_poller *l)
+{
+	ARRAY_EACH(o, l->outputs, l->options.nruns)
+		if (has_positions(o))
+			return true;
+	return false;
+}
+
+/* This continues the first round, so a server that was silent then stays so. */
+void import_poller_sample_again(struct import_poller *l)
+{
+	CLEANUP(sb_release) struct strbuf trouble = {0};
+
+	while (monotonic_now() < l->round_end + A_MOMENT)
+		sleep_briefly();
+	sb_clear(&l->failure);
+	for (size_t i = 0; i < l->options.nruns; i++)
+		l->outputs[i].is_due = has_positions(&l->outputs[i]);
+	begin_group(l, 0);
+	await_round(l, &trouble);
+	if (trouble.len)
+		print_note("%s", sb_text(&trouble));
+}
 
 /* Runs the first round to its end, because there is nothing to show before. */
 static int run_first_round(struct import_poller *l)
 {
 	CLEANUP(sb_release) struct strbuf trouble = {0};
-	bool noticed = false, worked = false;
-	int status;
+	bool worked = false;
 
-	l->first = true;
-	start_round(l, &trouble);
-	while (!is_idle(l)) {
-		if (process_has_ended(&l->process, CHECK_INTERVAL_MS, &status)) {
-			handle_command_end(l, status, &trouble);
-			noticed = false;
-			continue;
-		}
-		if (!noticed && running_seconds(l) > NOTICE_AFTER) {
-			print_note("still waiting for '%s'; Ctrl-C ends this", running_program(l));
-			noticed = true;
-		}
-		stop_if_unusual(l, &trouble);
-	}
-	l->first = false;
+	l->round.is_first = true;
+	start_round(l);
+	await_round(l, &trouble);
+	l->round.is_first = false;
 	for (size_t i = 0; i < l->options.nruns; i++)
 		worked |= l->outputs[i].worked;
 	if (trouble.len && l->start_failed && !worked)
@@ -827,13 +620,27 @@ static int run_first_round(struct import_poller *l)
 	return trouble.len && !worked ? EXIT_IO : EXIT_OK;
 }
 
+/* ---- begin, results and end ---- */
+
+/* Without an echo now, a prompt for a password couldn't be noticed. */
+static int open_terminal(void)
+{
+	const int terminal = open("/dev/tty", O_RDONLY | O_NOCTTY | O_CLOEXEC);
+
+	if (terminal < 0 || has_echo(terminal))
+		return terminal;
+	close(terminal);
+	return -1;
+}
+
 int import_poller_begin(struct import_poller **ret, const struct import_poller_options *options)
 {
 	struct import_poller *l = xcalloc(1, sizeof(*l));
 	int status;
 
 	l->options = *options;
-	l->running = options->nruns;
+	l->round.options = &l->options;
+	l->terminal = open_terminal();
 	if (make_folder(l)) {
 		clean_up_on_signals(l);
 		status = run_first_round(l);
@@ -849,8 +656,38 @@ int import_poller_begin(struct import_poller **ret, const struct import_poller_o
 void import_poller_add_outputs(const struct import_poller *l, word_list *ret)
 {
 	for (size_t i = 0; i < l->options.nruns; i++)
-		if (l->outputs[i].worked)
+		if (l->outputs[i].worked && !is_question(&l->options.runs[i]))
 			vec_push(ret, l->outputs[i].current_path);
+}
+
+void import_poller_read_answers(const struct import_poller *l, struct arena *a,
+                                struct live_outputs *ret)
+{
+	struct live_answer *answers = arena_alloc(a, l->options.nruns * sizeof(*answers));
+
+	ret->answers = answers;
+	ret->nanswers = 0;
+	ARRAY_EACH(o, l->outputs, l->options.nruns) {
+		CLEANUP(source_release) struct source output = {0};
+		const char *why;
+
+		if (!is_question(o->run.command) || (!o->run.has_output && is_unavailable(o)))
+			continue;
+		const bool has_text = o->run.has_output && read_named_file(&output, o->current_path, &why);
+
+		answers[ret->nanswers++] = (struct live_answer){
+			.server = variant_of_run(&o->run)->server,
+			.text = has_text ? arena_strndup(a, output.text, output.len) : NULL,
+		};
+	}
+}
+
+const struct polled_variant *import_poller_working_variant(const struct import_poller *l)
+{
+	ARRAY_EACH(o, l->outputs, l->options.nruns)
+		if (o->run.has_output)
+			return variant_of_run(&o->run);
+	return NULL;
 }
 
 void import_poller_set_options(const struct import_poller *l, struct options *set)
@@ -861,15 +698,18 @@ void import_poller_set_options(const struct import_poller *l, struct options *se
 
 void import_poller_end(struct import_poller *l)
 {
-	process_stop(&l->process);
+	const size_t n = l->outputs ? l->options.nruns : 0;
+
+	for (size_t i = 0; i < n; i++)
+		command_run_release(&l->outputs[i].run);
 	unfinished = NULL;
 	remove_files(l);
-	for (size_t i = 0; l->outputs && i < l->options.nruns; i++) {
-		sb_release(&l->outputs[i].why);
-		free_all(l->outputs[i].current_path, l->outputs[i].next_path);
-	}
+	ARRAY_EACH(o, l->outputs, n)
+		free_all(o->current_path, o->run.output_path, o->run.errors_path);
+	if (l->terminal >= 0)
+		close(l->terminal);
 	sb_release(&l->failure);
-	part_steps_release(&l->steps);
-	vec_free(&l->failed.all);
-	free_all(l->answered.at, l->silent.at, l->reported.at, l->outputs, l->errors, l->folder, l);
+	arena_release(&l->arena);
+	free_all(l->failed.all.at, l->answered.at, l->silent.at, l->late.at, l->reported.at,
+	         l->noted.at, l->round.answering.at, l->round.failing.at, l->outputs, l->folder, l);
 }

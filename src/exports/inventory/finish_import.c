@@ -125,7 +125,7 @@ static void count_needed_voters(struct inventory *inv, const struct found_shard 
 	unsigned votes, up = count_found_votes(inv, g, &votes);
 
 	for (uint32_t i = 0; i < g->nreplicas && up <= votes / 2; i++) {
-		if (!replicas[i].lagging || !role_info[replicas[i].role].votes ||
+		if (!replicas[i].lagging || replicas[i].stalls || !role_info[replicas[i].role].votes ||
 		    is_replica_down(inv, &replicas[i]))
 			continue;
 		replicas[i].lagging = false;
@@ -532,10 +532,18 @@ bool inventory_finish(struct inventory *inv)
 	if (inv->diags->errors)
 		return false;
 	add_missing_members(inv);
+	mark_named_servers(inv);
 	if (inv->diags->errors)
 		return false;
+	apply_own_answers(inv);
+	compare_positions(inv);
+	if (inv->options.in_memory) { /* these only hold for the moment */
+		keep_unnoticed_votes(inv);
+		list_trusted_facts(inv);
+	}
 	if (inv->options.saves_members)
 		save_members(inv);
+	add_asked_hosts(inv);
 	place_disks(inv);
 	add_lost_replicas(inv);
 	merge_spellings(inv);

@@ -37,7 +37,8 @@ static void release_work(struct inventory_work *w)
 	         w->ordered_levels.at, w->replica_shards.at, w->notes.at,
 	         w->dependencies.at, w->needed_stores.at, w->disks.at, w->named_machines.at,
 	         w->service_kinds.at, w->memories.at, w->end_callbacks.at, w->sources.at, w->cleaned.at,
-	         w->answers.at, w->views.at, w->paged_lists.at, w->page_index.slots, w);
+	         w->answers.at, w->views.at, w->paged_lists.at, w->page_index.slots, w->reports.at,
+	         w->samples.at, w->sample_index.slots, w);
 }
 
 void inventory_release(struct inventory *inv)
@@ -50,7 +51,8 @@ void inventory_release(struct inventory *inv)
 		release_doubt(doubt);
 	free_all(inv->machines.at, inv->labels.at, inv->levels.at, inv->services.at, inv->shards.at,
 	         inv->replicas.at, inv->domains.at, inv->stops.at, inv->shared.at,
-	         inv->service_order.at, inv->other_names.at, inv->doubts.at, inv->drain_facts.at);
+	         inv->service_order.at, inv->other_names.at, inv->doubts.at, inv->drain_facts.at,
+	         inv->trusted.at);
 	if (inv->work)
 		release_work(inv->work);
 	arena_release(&inv->arena);
@@ -308,6 +310,30 @@ uint32_t inv_machine_at_address(struct reader *r, struct slice address, struct s
 	if (r->inv->machines.at[machine].host) /* not for ":3306" */
 		inv_set_flags(r, machine, FOUND_ADDRESS);
 	return machine;
+}
+
+uint32_t machine_with_alias(const struct inventory *inv, const char *name)
+{
+	const struct inventory_work *w = inv->work;
+
+	TABLE_EACH(at, &w->alias_index, hash_bytes(name, strlen(name)))
+		if (!strcmp(w->aliases.at[table_value(&w->alias_index, at)].name, name))
+			return w->aliases.at[table_value(&w->alias_index, at)].machine;
+	return NOTHING;
+}
+
+bool reader_of_kind(struct inventory *inv, const char *kind, struct reader *ret)
+{
+	for (uint16_t i = 0; i < inv->work->sources.len; i++) {
+		const struct read_output *o = &inv->work->sources.at[i];
+
+		if (!kind || strcmp(o->kind->name, kind) != 0)
+			continue;
+		*ret = (struct reader){.inv = inv, .kind = o->kind, .shape = o->shape, .source = i,
+		                       .locator = o->locator};
+		return true;
+	}
+	return false;
 }
 
 /* ---- labels ---- */

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "exports/member_reports_p.h"
 #include "exports/reader_p.h"
 
 /* An output that only shows whether a server is up. `refused`: why it isn't enough, or NULL. */
@@ -99,6 +100,10 @@ struct inventory_work {
 	VEC(struct cleaned *) cleaned; /* one for each export */
 	VEC(struct server_answer) answers;
 	VEC(struct member_view) views;
+	VEC(struct member_report) reports;
+	/* where members said that their logs end, for live_outputs.first_sample */
+	number_list samples;
+	struct table sample_index;
 	/* how often exports named a machine, except for replicas, or a shard that was unavailable */
 	uint64_t mentions;
 };
@@ -106,6 +111,12 @@ struct inventory_work {
 static inline bool is_topology(const struct inventory_work *w, uint16_t source)
 {
 	return w->sources.at[source].topology;
+}
+
+/* Returns whether members were asked twice. */
+static inline bool has_two_samples(const struct inventory *inv)
+{
+	return inv->options.live && inv->options.live->first_sample;
 }
 
 /* Returns the label of a machine for a level, or NULL. */
@@ -187,14 +198,18 @@ bool can_be_same_host(const char *a, const char *b);
  */
 bool is_dependency(const struct inventory *inv, uint32_t service,
                    const struct found_dependency *dependency);
+/* Returns whether the other services of its kind depend on a service, which has no user data. */
+bool is_coordinator(const struct inventory *inv, uint32_t service);
 /* Adds what is known about the disk of another entry of the machine, or of its host. */
 void copy_disk(struct inventory *inv, uint32_t machine, uint32_t other);
 /* Returns the machine with this name, or NOTHING. Doesn't look for aliases. */
 uint32_t machine_named(const struct inventory *inv, struct slice name);
 /* Returns whether a name, an address or a URL, which can be NULL, can belong to a host. */
 bool has_host(const char *name, const char *host);
-/* Returns whether the server with this name was asked in vain, so that it counts as down. */
-bool has_no_answer(const struct inventory *inv, const char *name);
+/* Returns the machine that also has this name, or NOTHING. */
+uint32_t machine_with_alias(const struct inventory *inv, const char *name);
+/* Sets `ret` to a reader for the first export of a kind. Returns false if there is none. */
+bool reader_of_kind(struct inventory *inv, const char *kind, struct reader *ret);
 /* Returns whether two outputs are in one file, and in the same format. */
 static inline bool are_repeated(const struct inventory *inv, uint16_t a, uint16_t b)
 {
@@ -215,6 +230,19 @@ void report_repeated(struct inventory *inv, struct src_pos first, struct src_pos
 void report_other_view(struct reader *r, struct slice self, uint64_t state, struct slice where,
                        const char *name, const char *difference);
 
+/* ---- named_servers.c ---- */
+
+typedef VEC(uint32_t) machine_list;
+
+/* Returns whether the server with this name was asked in vain, so that it counts as down. */
+bool has_no_answer(const struct inventory *inv, const char *name);
+/* Finds the machines with this address. If one has the same port, too, it is the only one. */
+void find_machines_at(struct inventory *inv, const char *server, machine_list *ret);
+/* A server that doesn't answer can still be up for the others, whatever they say about it. */
+void doubt_silent_machine(struct inventory *inv, uint32_t machine);
+/* Adds a server that serves nothing as a member, if its system drops those from its lists. */
+void add_dropped_member(struct inventory *inv, const char *server);
+
 /* ---- the steps of inventory_finish(), in this order ---- */
 
 /*
@@ -228,7 +256,14 @@ bool report_repeated_states(struct inventory *inv);
 bool report_other_clusters(struct inventory *inv);
 /* adds members that only earlier exports have: see import_options.earlier */
 void add_missing_members(struct inventory *inv);
+void mark_named_servers(struct inventory *inv); /* by whether they answered the exports' commands */
+void apply_own_answers(struct inventory *inv);
+void compare_positions(struct inventory *inv);
+/* a system that removes failed voters needs fewer votes only after it has noticed the failure */
+void keep_unnoticed_votes(struct inventory *inv);
+void list_trusted_facts(struct inventory *inv);
 void save_members(struct inventory *inv); /* sets `members`, with those that were added */
+void add_asked_hosts(struct inventory *inv); /* see live_outputs.hosts */
 void place_disks(struct inventory *inv); /* finds the machines of inv_add_disk() */
 /* turns racks into zones if another export has zones with these names */
 void turn_racks_into_zones(struct inventory *inv);

@@ -53,6 +53,8 @@ void inv_join_machines(struct reader *r, const uint32_t *same)
 		alias->machine = kept_machine(same, alias->machine);
 	VEC_EACH(id, &inv->work->printed_ids)
 		id->machine = kept_machine(same, id->machine);
+	VEC_EACH(report, &inv->work->reports)
+		report->machine = kept_machine(same, report->machine);
 	VEC_EACH(pod, &inv->work->pods)
 		pod->machine = kept_machine(same, pod->machine);
 	VEC_EACH(d, &inv->doubts)

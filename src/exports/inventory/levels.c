@@ -490,6 +490,14 @@ bool is_dependency(const struct inventory *inv, uint32_t service,
 	return !strcmp(name, dependency->service);
 }
 
+bool is_coordinator(const struct inventory *inv, uint32_t service)
+{
+	VEC_EACH(d, &inv->work->dependencies)
+		if (d->kind == inv->work->service_kinds.at[service] && is_dependency(inv, service, d))
+			return true;
+	return false;
+}
+
 /*
  * Returns the label of the zone, or that of the largest level other than hosts. Returns NOTHING if
  * there is none.

@@ -255,14 +255,6 @@ static uint32_t find_present(const struct inventory *inv, const char *name)
 	                                                                                   machine;
 }
 
-bool has_host(const char *name, const char *host)
-{
-	struct slice own = host_of(slice_of(name ? name : ""));
-	CLEANUP(free_pointer) char *text = xstrndup(own.len ? own.at : "", own.len);
-
-	return *text && can_be_same_host(text, host);
-}
-
 /*
  * Returns the only address that can belong to a saved machine, or NOTHING. Some exports list the
  * names of members that are up, and the addresses of all that are configured.
@@ -292,17 +284,6 @@ static void restore_name(struct inventory *inv, uint32_t machine, const char *na
 	table_add(&inv->work->machine_index, hash_bytes(name, strlen(name)), machine);
 }
 
-/* Returns the machine that also has this name, or NOTHING. */
-static uint32_t find_by_alias(const struct inventory *inv, const char *name)
-{
-	const struct inventory_work *w = inv->work;
-
-	TABLE_EACH(at, &w->alias_index, hash_bytes(name, strlen(name)))
-		if (!strcmp(w->aliases.at[table_value(&w->alias_index, at)].name, name))
-			return w->aliases.at[table_value(&w->alias_index, at)].machine;
-	return NOTHING;
-}
-
 /* Marks the machines that these exports lack. Returns whether they are of the same cluster. */
 static bool find_missing_machines(struct inventory *inv, struct saved_members *all)
 {
@@ -312,7 +293,7 @@ static bool find_missing_machines(struct inventory *inv, struct saved_members *a
 	VEC_EACH(m, &all->machines) {
 		m->machine = find_present(inv, m->name);
 		if (m->machine == NOTHING)
-			m->machine = find_by_alias(inv, m->name);
+			m->machine = machine_with_alias(inv, m->name);
 		if (m->machine == NOTHING && (m->machine = find_by_address(inv, all, m)) != NOTHING)
 			restore_name(inv, m->machine, m->name);
 		m->missing = m->machine == NOTHING;
@@ -323,21 +304,6 @@ static bool find_missing_machines(struct inventory *inv, struct saved_members *a
 		same |= !host || !m->host || !strcmp(host, m->host);
 	}
 	return same;
-}
-
-/* Sets `ret` to a reader for the first export of a kind. Returns false if there is none. */
-static bool reader_of_kind(struct inventory *inv, const char *kind, struct reader *ret)
-{
-	for (uint16_t i = 0; i < inv->work->sources.len; i++) {
-		const struct read_output *o = &inv->work->sources.at[i];
-
-		if (!kind || strcmp(o->kind->name, kind) != 0)
-			continue;
-		*ret = (struct reader){.inv = inv, .kind = o->kind, .shape = o->shape, .source = i,
-		                       .locator = o->locator};
-		return true;
-	}
-	return false;
 }
 
 #define VANISHED_FORM(down) { \
@@ -534,241 +500,6 @@ static void report_missing(struct inventory *inv)
 		         n == 1 ? "counts" : "count", n == 1 ? "it was" : "they were");
 }
 
-/* ---- servers that don't answer ---- */
-
-bool has_no_answer(const struct inventory *inv, const char *name)
-{
-	bool asked = false;
-
-	for (size_t i = 0; i < inv->options.nsilent; i++)
-		asked |= has_host(inv->options.silent[i], name);
-	VEC_EACH(answer, &inv->work->answers)
-		asked |= !answer->up && has_host(answer->server, name);
-	return asked;
-}
-
-typedef VEC(uint32_t) machine_list;
-
-static void add_unless_forgotten(const struct inventory *inv, machine_list *list, uint32_t machine)
-{
-	if (!(inv->machines.at[machine].flags & FOUND_FORGOTTEN))
-		vec_push(list, machine);
-}
-
-/* Finds the members with this address. If one has the same port, too, it is the only one. */
-static void find_server(struct inventory *inv, const char *server, machine_list *ret)
-{
-	struct slice address = host_of(slice_of(server));
-	const char *host = arena_strndup(&inv->arena, address.at, address.len);
-	uint32_t exact = strchr(server, ':') ? machine_named(inv, slice_of(server)) : NOTHING;
-
-	if (exact == NOTHING && strchr(server, ':'))
-		exact = find_by_alias(inv, server);
-	if (exact != NOTHING) {
-		add_unless_forgotten(inv, ret, exact);
-		return;
-	}
-	for (uint32_t i = 0; i < inv->machines.len; i++)
-		if (has_host(inv->machines.at[i].name, host) || has_host(inv->machines.at[i].host, host))
-			add_unless_forgotten(inv, ret, i);
-	VEC_EACH(a, &inv->work->aliases)
-		if (has_host(a->name, host))
-			add_unless_forgotten(inv, ret, a->machine);
-}
-
-/* A server that doesn't answer can still be up for the others, whatever they say about it. */
-static void doubt_silent_machine(struct inventory *inv, uint32_t machine)
-{
-	static const struct doubt_form silent = {
-		.id = "silent", .reading = READING_STATE, .starts_down = true, .message = "",
-		.text = "{machines} didn't answer", .fix = "check whether it runs, and can be reached",
-	};
-	struct found_machine *m = &inv->machines.at[machine];
-	struct found_doubt *d = add_doubt(inv, (struct found_doubt){.form = &silent, .pos = m->pos});
-
-	vec_push(&d->machines, machine);
-	m->flags = (m->flags | FOUND_SUSPECT) & ~(uint32_t)FOUND_UP;
-	m->up_for = 0;
-}
-
-/*
- * Returns whether the user calls the servers as the outputs do: some have answered, and all of
- * these are members. A server that the outputs lack is then none of their members under another
- * name.
- */
-static bool are_contacts_members(struct inventory *inv)
-{
-	size_t members = 0;
-
-	ARRAY_EACH(contact, inv->options.contacts, inv->options.ncontacts) {
-		CLEANUP(vec_release) machine_list found = {0};
-		const struct slice host = host_of(slice_of(*contact));
-
-		if (has_no_answer(inv, arena_strndup(&inv->arena, host.at, host.len)))
-			continue;
-		find_server(inv, *contact, &found);
-		if (!found.len)
-			return false;
-		members++;
-	}
-	return members;
-}
-
-/*
- * Adds a server that no output lists, because the system drops failed members. Returns false unless
- * a kind has the key `sign`, which says that the server is one of its members.
- */
-static bool add_silent_member(struct inventory *inv, const char *host, const char *sign)
-{
-	const struct kind *kind = NULL;
-	enum role role = ROLE_VOTER;
-	uint32_t shard = 0;
-	struct reader r;
-
-	for (uint32_t i = 0; i < inv->shards.len; i++) {
-		const struct kind *own = inv->work->service_kinds.at[inv->shards.at[i].service];
-		if (text_of_kind(own->name, sign, NULL)) {
-			kind = own;
-			shard = i;
-		}
-	}
-	if (!kind || !reader_of_kind(inv, kind->name, &r))
-		return false;
-	gather_replicas(inv);
-	for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++)
-		role = inv->replicas.at[i].role == ROLE_VOTER ? ROLE_STANDBY : role;
-	uint32_t machine = inv_machine(&r, slice_of(host), (struct slice){0});
-
-	inv_set_host(&r, machine, slice_of(host));
-	doubt_silent_machine(inv, machine);
-	inv_add_replica(&r, shard, machine, role, UINT16_MAX);
-	return true;
-}
-
-static void doubt_unknown_server(struct inventory *inv, const char *server, const char *why,
-                                 struct src_pos pos)
-{
-	static const struct doubt_form stranger = {
-		.id = "server", .reading = READING_MORE, .text = "{detail}, and no member has this address",
-		.fix = "ask each server at the address that the cluster has for it",
-	};
-	const char *detail = arena_printf(&inv->arena, "'%s' %s", server, why);
-
-	add_doubt(inv, (struct found_doubt){
-		.form = &stranger, .detail = detail, .value = detail, .pos = pos,
-	});
-}
-
-/* `why` says why the server counts as down. */
-static void mark_silent_member(struct inventory *inv, const char *server, const char *why,
-                               struct src_pos pos)
-{
-	CLEANUP(vec_release) machine_list found = {0};
-	struct slice host = host_of(slice_of(server));
-
-	find_server(inv, server, &found);
-	VEC_EACH(machine, &found)
-		doubt_silent_machine(inv, *machine);
-	const bool is_comparable = !found.len && are_contacts_members(inv);
-
-	if (found.len || add_silent_member(inv, arena_strndup(&inv->arena, host.at, host.len),
-	                                   is_comparable ? "drops" : "asked"))
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, "'%s' %s, and counts as down",
-		         server, why);
-	else if (is_comparable) /* the outputs show all members that are down */
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, "'%s' %s, and is no member that is up",
-		         server, why);
-	else
-		doubt_unknown_server(inv, server, why, pos);
-}
-
-/* ---- servers that answer ---- */
-
-/* Finds the members of the reader's kind that are neither up nor down so far. */
-static void find_unasked_members(const struct reader *r, machine_list *ret)
-{
-	const struct inventory *inv = r->inv;
-	CLEANUP(table_release) struct table seen = {0};
-
-	VEC_EACH(named, &inv->work->named_machines) {
-		const struct read_output *o = &inv->work->sources.at[named->source];
-		const struct found_machine *m = &inv->machines.at[named->machine];
-
-		if (o->kind != r->kind || (m->up_for & o->kind_bit) || starts_down(m) ||
-		    table_first(&seen, named->machine) != TABLE_END)
-			continue;
-		table_add(&seen, named->machine, 0);
-		vec_push(ret, named->machine);
-	}
-}
-
-/*
- * Marks the members of a kind that answered as up. Servers can be asked under other names than the
- * cluster has: if these are as many as the members without an answer, they are those.
- */
-static void mark_answering_members(struct reader *r)
-{
-	CLEANUP(vec_release) machine_list found = {0}, unasked = {0};
-	const struct server_answer *stranger = NULL;
-	size_t strangers = 0;
-
-	VEC_EACH(answer, &r->inv->work->answers) {
-		size_t before = found.len;
-
-		if (answer->kind != r->kind || !answer->up)
-			continue;
-		find_server(r->inv, answer->server, &found);
-		stranger = found.len == before ? answer : stranger;
-		strangers += found.len == before;
-	}
-	VEC_EACH(machine, &found)
-		if (!starts_down(&r->inv->machines.at[*machine]))
-			inv_set_flags(r, *machine, FOUND_UP);
-	if (!stranger)
-		return;
-	find_unasked_members(r, &unasked);
-	if (strangers > unasked.len)
-		doubt_unknown_server(r->inv, stranger->server, "answered", stranger->pos);
-	for (size_t i = 0; i < unasked.len && strangers >= unasked.len; i++)
-		inv_set_flags(r, unasked.at[i], FOUND_UP);
-}
-
-static void mark_all_answering_members(struct inventory *inv)
-{
-	uint32_t done = 0;
-	struct reader r;
-
-	VEC_EACH(answer, &inv->work->answers) {
-		if (!reader_of_kind(inv, answer->kind->name, &r) ||
-		    (done & inv->work->sources.at[r.source].kind_bit))
-			continue;
-		done |= inv->work->sources.at[r.source].kind_bit;
-		mark_answering_members(&r);
-	}
-}
-
-static void mark_silent_members(struct inventory *inv)
-{
-	struct reader r;
-
-	for (size_t i = 0; i < inv->options.nsilent; i++)
-		mark_silent_member(inv, inv->options.silent[i], "did not answer", (struct src_pos){0});
-	VEC_EACH(answer, &inv->work->answers) {
-		bool known = reader_of_kind(inv, answer->kind->name, &r);
-
-		/* without another export that has the members, an answer is not enough */
-		if (!known && answer->refused)
-			report_refused(inv, answer->kind, answer->refused, answer->pos);
-		else if (!known)
-			report_empty(inv, answer->pos, true);
-		else if (!answer->up && answer->refused)
-			mark_silent_member(inv, answer->server, "serves nothing", answer->pos);
-		else if (!answer->up) /* an empty file has no line to show */
-			mark_silent_member(inv, answer->server, "did not answer",
-			                   (struct src_pos){.file = answer->pos.file});
-	}
-}
-
 static void add_all_missing(struct inventory *inv, struct saved_members *all)
 {
 	struct reader r;
@@ -812,6 +543,4 @@ void add_missing_members(struct inventory *inv)
 		arena_release(&all.arena);
 	}
 	report_missing(inv);
-	mark_silent_members(inv);
-	mark_all_answering_members(inv);
 }

@@ -24,6 +24,9 @@ without:
 relatives: "scylla scylladb dse"
 address:
   nodetool: "-h HOST"
+options: "-h --host, --port"
+timeout: 15
+trusts: one node's gossip is current, and no node lacks writes
 how: |
   nodetool describering KEYSPACE > describering-KEYSPACE.txt
   nodetool status > status.txt

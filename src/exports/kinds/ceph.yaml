@@ -50,6 +50,10 @@ address:
   ceph: "--mon-host=HOST"
 optional:
   monitors.json: "yes"
+options: "-m --mon-host, -f --format"
+cluster_options: "-c --conf --cluster -m --mon-host --id -n --name -k --keyring"
+timeout: 10
+trusts: the monitors have noticed every failed OSD
 how: |
   ceph osd tree -f json > tree.json
   ceph osd dump -f json > dump.json

@@ -129,7 +129,6 @@ static void join_member(const struct cluster_rows *c, struct cluster_member *m)
 	if (!same)
 		return;
 	same->facts |= m->facts;
-	same->lag = same->lag > m->lag ? same->lag : m->lag;
 	same->id = same->id ? same->id : m->id;
 	m->same = same;
 }
@@ -194,6 +193,17 @@ static bool report_repeated_rows(struct inventory *inv, const struct cluster_row
 	return false;
 }
 
+static void report_own_rows(struct reader *r, const struct cluster_rows *c)
+{
+	for (const struct cluster_member *row = c->last; row; row = row->next) {
+		struct member_report report = row->own;
+
+		report.machine = member_of_row(row)->machine;
+		if (row->own_facts & MEMBER_COUNTS)
+			inv_report_member(r, report);
+	}
+}
+
 void cluster_join(struct reader *r, struct cluster_rows *c)
 {
 	struct reader own = *r;
@@ -210,6 +220,7 @@ void cluster_join(struct reader *r, struct cluster_rows *c)
 	     m = cluster_next(c, m))
 		if ((m->facts & MEMBER_COUNTS) && !has_earlier_replica(c, m))
 			add_replica(&own, c->partial - 1, m);
+	report_own_rows(&own, c);
 	/* another export than the list can show which member leads */
 	for (const struct cluster_member *k = c->last; k; k = k->next)
 		if (k->replica && (member_of_row(k)->facts & MEMBER_LEADS))

@@ -25,7 +25,7 @@ struct cluster_member {
 	struct slice host, where;
 	uint32_t machine;
 	enum role role;
-	uint64_t lag;           /* log entries, if it is far behind; after cluster_join(), the most */
+	struct member_report own; /* if the member itself printed the row; `machine` is ignored */
 	unsigned facts;         /* after cluster_join(), those of all exports */
 
 	/* set by cluster_add() */

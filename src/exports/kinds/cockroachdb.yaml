@@ -34,6 +34,9 @@ instead:
 schemes:
   postgres: "--url={url}"
   postgresql: "--url={url}"
+options: "--host --url, --format"
+timeout: 15
+trusts: nodes with a liveness record are up and have caught up
 how: |
   cockroach sql --format=csv -e 'SHOW RANGES FROM DATABASE DB WITH DETAILS' > ranges.csv
   cockroach node status --decommission --format=csv > nodes.csv

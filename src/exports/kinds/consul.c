@@ -101,35 +101,19 @@ static const char *product_of_peer(const struct text_table *t)
 	return slice_is(slice_after_last(t->row.cells[PEER_ADDRESS], ':'), "4647") ? "nomad" : NULL;
 }
 
-/* The position of a replica in the log. */
-struct log_position { size_t replica; uint64_t index; };
-typedef VEC(struct log_position) position_list;
-
-/* Adds the position of the last replica, if the output has it. An index of 0 means unknown. */
-static void add_log_position(struct reader *r, struct slice index, position_list *ret)
+/*
+ * Reports what the leader knows about a server's log. An index of 0 means unknown. Consul subtracts
+ * unsigned samples for `trails`, so that wraps around if the server's sample is the later one.
+ */
+static void report_peer(struct reader *r, uint32_t machine, struct slice index, struct slice trails)
 {
-	uint64_t n;
+	struct member_report report = {.machine = machine};
 
-	if (!r->topology && slice_uint(index, &n) && n)
-		vec_push(ret, (struct log_position){r->inv->replicas.len - 1, n});
-}
-
-static void mark_if_trailing(struct reader *r, size_t replica, uint64_t entries)
-{
-	if (r->topology || entries <= MAX_TRAILING_ENTRIES)
-		return;
-	r->inv->replicas.at[replica].lagging = true;
-	inv_set_lag(r, r->inv->replicas.at[replica].machine, entries, "log entries");
-}
-
-static void mark_trailing_replicas(struct reader *r, const position_list *all)
-{
-	uint64_t latest = 0;
-
-	VEC_EACH(p, all)
-		latest = p->index > latest ? p->index : latest;
-	VEC_EACH(p, all)
-		mark_if_trailing(r, p->replica, latest - p->index);
+	if (!slice_is(index, "0"))
+		report.position = read_position(r, index, (struct slice){0});
+	if (!slice_uint(slice_before(trails, " "), &report.lag) || report.lag > INT64_MAX)
+		report.lag = 0;
+	inv_report_member(r, report);
 }
 
 /*
@@ -139,7 +123,6 @@ static void mark_trailing_replicas(struct reader *r, const position_list *all)
 static void read_peers(struct reader *r)
 {
 	struct text_table t = text_table_open(r, &peer_table);
-	CLEANUP(vec_release) position_list positions = {0};
 	uint32_t shard = NOTHING;
 	bool has_leader = false;
 
@@ -165,13 +148,9 @@ static void read_peers(struct reader *r)
 		if (!cell_is_flag(cells[PEER_VOTER]))
 			inv_lacks_field(r, t.row.line, slice_of("Voter"));
 		inv_add_replica(r, shard, machine, votes ? ROLE_VOTER : ROLE_LEARNER, leads ? 0 : 1);
-		uint64_t trails;
-		if (slice_uint(slice_before(cells[PEER_TRAILS], " "), &trails))
-			mark_if_trailing(r, r->inv->replicas.len - 1, trails);
-		add_log_position(r, cells[PEER_INDEX], &positions);
+		report_peer(r, machine, cells[PEER_INDEX], cells[PEER_TRAILS]);
 		has_leader |= leads;
 	}
-	mark_trailing_replicas(r, &positions);
 	inv_lacks_states(r);
 	consul_data(r)->has_leader |= has_leader;
 	if (shard != NOTHING && !has_leader)
@@ -180,14 +159,11 @@ static void read_peers(struct reader *r)
 
 /* ---- vault operator raft autopilot state ---- */
 
-struct autopilot { struct reader *r; position_list positions; };
-
 /* Reads a server. Releases differ in the case of the keys. */
 static void read_autopilot_server(struct jr *j, void *target)
 {
 	struct slice where = j->token, id = {0}, address = {0}, status = {0};
-	struct autopilot *autopilot = target;
-	struct reader *r = autopilot->r;
+	struct reader *r = target;
 	struct slice healthy = {0}, index = {0};
 
 	jr_read(j, NULL, {"id", .text = &id}, {"ID", .text = &id}, {"address", .text = &address},
@@ -209,23 +185,20 @@ static void read_autopilot_server(struct jr *j, void *target)
 	inv_add_replica(r, inv_shard(r, service, slice_of("vault"), where), machine,
 	                slice_is_any(status, "non-voter|staging") ? ROLE_LEARNER : ROLE_VOTER,
 	                slice_is(status, "leader") ? 0 : 1);
-	add_log_position(r, index, &autopilot->positions);
+	report_peer(r, machine, index, (struct slice){0});
 }
 
 static void read_autopilot(struct reader *r)
 {
 	CLEANUP(vec_release) slice_list voters = {0};
-	struct autopilot all = {.r = r};
 	uint64_t listed = 0;
 
-	read_json(r, &all, {"servers.*", .call = read_autopilot_server}, {"voters[]", .texts = &voters},
+	read_json(r, r, {"servers.*", .call = read_autopilot_server}, {"voters[]", .texts = &voters},
 	          {"Servers.*", .call = read_autopilot_server}, {"Voters[]", .texts = &voters},
 	          {"data.servers.*", .call = read_autopilot_server}, {"data.voters[]", .texts = &voters});
 	VEC_EACH(voter, &voters)
 		listed += machine_named(r->inv, *voter) != NOTHING;
 	inv_check_count(r, r->text, "voters", voters.len, listed);
-	mark_trailing_replicas(r, &all.positions);
-	vec_free(&all.positions);
 }
 
 /* ---- members ---- */

@@ -36,6 +36,10 @@ address:
   nomad server members: "-address=http://HOST:4646"
   vault operator raft autopilot state: "-address=https://HOST:8200"
   bao operator raft autopilot state: "-address=https://HOST:8200"
+  consul info: "-http-addr=http://HOST:8500"
+  nomad agent-info: "-address=http://HOST:4646"
+  vault status: "-address=https://HOST:8200"
+  bao status: "-address=https://HOST:8200"
 instead:
   consul operator raft list-peers: consul operator raft list-peers -stale
   nomad operator raft list-peers: nomad operator raft list-peers -stale
@@ -50,6 +54,33 @@ variants:
   openbao: |
     bao operator raft autopilot state -format=json > state.json
     faultline import state.json -o cluster.yaml
+options: "-http-addr --http-addr -address --address"
+cluster_options: "-http-addr -datacenter -ca-file -client-cert -client-key -token -token-file"
+timeout: 5
+ask:
+  consul: |
+    consul info > info-HOST.txt
+  nomad: |
+    nomad agent-info > info-HOST.txt
+  vault: |
+    vault status -format=json > info-HOST.txt
+  openbao: |
+    bao status -format=json > info-HOST.txt
+twice: info-HOST.txt
+member:
+  each: "yes"
+  loses_vote: "yes"
+  ready: "state=leader|follower sealed=false"
+  applied: applied_index raft_applied_index
+  end: commit_index
+log:
+  unit: log entry|log entries
+  tolerance: 250   # MaxTrailingLogs of the autopilot
+trusts: the servers have caught up
+verifies:
+  restarted: Consul only
+  members: each named host
+  position: the applied Raft index
 how: |
   consul operator raft list-peers > peers.txt
   consul members > members.txt

@@ -39,6 +39,8 @@ refused:
   other-lines: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
   other-lists: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
 relatives: "opensearch elastic es"
+timeout: 10
+trusts: the master has noticed every failed node
 how: |
   curl -sS 'http://HOST:9200/_cluster/state?local=true&filter_path=master_node,nodes,routing_table,metadata.cluster_coordination' > state.json
   faultline import state.json -o cluster.yaml

@@ -30,11 +30,10 @@ struct etcd_row {
 	struct slice clients;   /* URLs for clients; the endpoint in exports of endpoints */
 	uint64_t number;        /* the ID; 0 if unknown */
 	struct slice index;     /* of the last log entry that it knows to be committed */
-	uint64_t lag;           /* number of entries, if it is far behind; otherwise 0 */
+	struct slice applied;   /* the same for what it has applied; since version 3.4 */
 	unsigned facts;
 	bool learner;
 };
-typedef VEC(struct etcd_row) etcd_rows;
 
 /* ---- which members were down ---- */
 
@@ -189,10 +188,8 @@ static void evaluate_etcd_states(struct reader *r)
 		else if (is_member_down(c, &s, m) ||
 		         ((m->facts & ETCD_ANSWERS) && is_silent_in_a_file(r, c, m)))
 			inv_set_flags(r, m->machine, FOUND_DOWN);
-		else if ((leader && is_isolated(m)) || m->lag)
+		else if (leader && is_isolated(m))
 			cluster_mark_lagging(r->inv, c, m);
-		if (m->lag)
-			inv_set_lag(r, m->machine, m->lag, "log entries");
 	}
 	cluster_doubt_states(r, c, lost, ANY_STATE);
 	if ((s.facts & ETCD_ALARM) || (!leader && (s.asked > 1 || (s.facts & ETCD_NO_LEADER))))
@@ -238,52 +235,15 @@ static void add_etcd_row(const struct cluster_export *e, const struct etcd_row *
 	inv_add_id(e->r, machine, row->id);
 	for (struct slice peers = row->peers, url; peers.len && slice_cut(&peers, ',', &url);)
 		inv_add_id(e->r, machine, without_scheme(slice_trim(url)));
+	struct log_position position = read_position(e->r, row->applied, row->index);
+
+	position.time = (int64_t)e->cluster->rows; /* etcdctl asks one member after the other */
 	cluster_add(e, &(struct cluster_member){
+		.own = {.is_own = (row->facts & ETCD_ANSWERS) != 0, .position = position},
 		.id = row->number, .addresses = row->clients, .host = host_of(first), .where = row->where,
-		.machine = machine, .lag = row->lag, .role = row->learner ? ROLE_LEARNER : ROLE_VOTER,
+		.machine = machine, .role = row->learner ? ROLE_LEARNER : ROLE_VOTER,
 		.facts = row->facts | (e->lists_all && !row->name.len ? ETCD_NEVER_STARTED : 0u),
 	});
-}
-
-/*
- * etcdctl asks one member after the other, so one that was asked earlier can lack what was written
- * meanwhile. Then it must lack this many entries, or the tenth that keeps a learner from promotion.
- */
-#define MAX_ENTRIES_MEANWHILE 1000u
-
-/* Sets the lag of a row if it is far behind another one, which can be NULL. */
-static void compare_index(struct etcd_row *row, const struct etcd_row *other)
-{
-	uint64_t own, latest;
-
-	if (!other || !slice_uint(row->index, &own) || !slice_uint(other->index, &latest) ||
-	    latest < own)
-		return;
-	const uint64_t lag = latest - own;
-
-	if (lag > MAX_TRAILING_ENTRIES &&
-	    (other < row || lag > MAX_ENTRIES_MEANWHILE || lag > latest / 10))
-		row->lag = lag;
-}
-
-/* Adds the rows of one output, and frees them. */
-static void add_etcd_rows(const struct cluster_export *e, etcd_rows *rows)
-{
-	const struct etcd_row *latest = NULL;
-	uint64_t highest = 0, index;
-
-	VEC_EACH(row, rows) {
-		compare_index(row, latest);
-		if (slice_uint(row->index, &index) && index > highest) {
-			highest = index;
-			latest = row;
-		}
-	}
-	VEC_EACH(row, rows) {
-		compare_index(row, latest);
-		add_etcd_row(e, row);
-	}
-	vec_free(rows);
 }
 
 /* ---- etcdctl member list ---- */
@@ -426,7 +386,7 @@ static void read_etcd_member_table(struct reader *r)
 
 enum status_cell {
 	STATUS_ENDPOINT, STATUS_ID, STATUS_LEADER, STATUS_LEARNER, STATUS_ERRORS, STATUS_INDEX,
-	STATUS_CELLS
+	STATUS_APPLIED, STATUS_CELLS
 };
 
 static const struct table_form status_table = {
@@ -438,6 +398,7 @@ static const struct table_form status_table = {
 		{{"IS LEARNER", "IsLearner", ".Status.isLearner"}, cell_is_flag, CELL_FILLED},
 		{{"ERRORS", ".Status.errors"}, NULL, CELL_WORDS | CELL_JOINED},
 		{{"RAFT INDEX", "RaftIndex", ".Status.raftIndex"}, cell_is_number, CELL_FILLED},
+		{{"RAFT APPLIED INDEX", "RaftAppliedIndex", ".Status.raftAppliedIndex"}, cell_is_number, 0},
 		{{"VERSION"}, cell_is_measure, CELL_FILLED},
 		{{"STORAGE VERSION"}, cell_is_measure, 0},
 		{{"DB SIZE"}, cell_is_measure, CELL_WORDS},
@@ -445,7 +406,6 @@ static const struct table_form status_table = {
 		{{"PERCENTAGE NOT IN USE"}, cell_is_measure, 0},
 		{{"QUOTA"}, cell_is_measure, CELL_WORDS},
 		{{"RAFT TERM"}, cell_is_number, CELL_FILLED},
-		{{"RAFT APPLIED INDEX"}, cell_is_number, 0},
 		{{"DOWNGRADE TARGET VERSION"}, cell_is_measure, 0},
 		{{"DOWNGRADE ENABLED"}, cell_is_flag, 0},
 	},
@@ -469,7 +429,6 @@ static void read_status_table(struct reader *r)
 {
 	struct cluster_export e = etcd_begin(r, false);
 	struct text_table t = text_table_open(r, &status_table);
-	etcd_rows rows = {0};
 
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
@@ -481,15 +440,14 @@ static void read_status_table(struct reader *r)
 			jr_fail(r->json, t.row.line, "a status has no 'Endpoint'");
 			continue;
 		}
-		vec_push(&rows, (struct etcd_row){
+		add_etcd_row(&e, &(struct etcd_row){
 			.clients = cells[STATUS_ENDPOINT], .id = cells[STATUS_ID], .index = cells[STATUS_INDEX],
-			.number = parse_table_id(&t, cells[STATUS_ID]),
+			.applied = cells[STATUS_APPLIED], .number = parse_table_id(&t, cells[STATUS_ID]),
 			.where = t.row.line, .learner = slice_is(cells[STATUS_LEARNER], "true"),
 			.facts = facts_of_status(leads, !flag || t.has[STATUS_ERRORS],
 			                         none ? slice_of("no leader") : errors),
 		});
 	}
-	add_etcd_rows(&e, &rows);
 }
 
 /*
@@ -511,6 +469,7 @@ static bool read_status_line(struct slice line, struct etcd_row *ret)
 	if (cell_is_flag(learner)) /* otherwise, that was the term */
 		cut_at_comma(&rest);
 	ret->index = slice_strip(cut_at_comma(&rest), ",");
+	ret->applied = slice_strip(cut_at_comma(&rest), ",");
 	return cell_is_flag(part) && cell_is_endpoint(ret->clients) && slice_hex(ret->id, &ret->number);
 }
 
@@ -602,13 +561,11 @@ static void read_etcd_lines(struct reader *r)
 		                                 read_health_line;
 	struct cluster_export e = etcd_begin(r, read == read_member_line);
 	struct text_lines lines = lines_of(r->text);
-	etcd_rows rows = {0};
 	struct etcd_row row;
 
 	while (lines_next(&lines))
 		if (read(slice_trim(lines.now), &row))
-			vec_push(&rows, row);
-	add_etcd_rows(&e, &rows);
+			add_etcd_row(&e, &row);
 }
 
 /*

@@ -30,6 +30,19 @@ variable: ETCDCTL_ENDPOINTS
 schemes:
   http: keep
   https: keep
+options: "--endpoints, -w --write-out"
+cluster_options: "--endpoints --cacert --cert --key --user"
+timeout: 5
+twice: status.json
+log:
+  unit: log entry|log entries
+  tolerance: 250
+  drift: 1000
+trusts: the members of etcd have caught up
+verifies:
+  restarted: "yes"
+  members: all, with endpoint status --cluster
+  position: raftAppliedIndex
 how: |
   etcdctl member list -w json > members.json
   etcdctl endpoint status --cluster -w json > status.json 2>&1

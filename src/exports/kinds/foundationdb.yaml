@@ -17,6 +17,7 @@ shapes:
 refused:
   text: "this has no localities: run fdbcli --exec 'status json'"
 relatives: "fdb"
+trusts: the processes in the status are up and have caught up
 how: |
   fdbcli --exec 'status json' > status.json
   faultline import status.json -o cluster.yaml

@@ -299,11 +299,40 @@ static void read_galera_members(struct reader *r)
 static const char addresses_variable[] = "wsrep_incoming_addresses",
                   status_variable[] = "wsrep_cluster_status";
 
+enum status_variable {
+	WSREP_ADDRESSES, WSREP_STATUS, WSREP_ID, WSREP_SIZE, WSREP_INDEX, WSREP_STATE, WSREP_COMMITTED,
+	WSREP_VARIABLES
+};
+
+/* What the member that printed a status says about itself. */
+struct local_status { uint64_t index; /* among the addresses */ struct member_report report; };
+
+/* Returns a variable of the i-th status, if each status in the text has it. */
+static struct slice variable_of_status(const slice_list *values, enum status_variable v, size_t i)
+{
+	return values[v].len == values[WSREP_ADDRESSES].len ? values[v].at[i] : (struct slice){0};
+}
+
+static struct local_status read_local_status(struct reader *r, const slice_list *values, size_t i)
+{
+	const struct slice state = variable_of_status(values, WSREP_STATE, i);
+	const struct slice committed = variable_of_status(values, WSREP_COMMITTED, i);
+	struct local_status local = {.index = UINT64_MAX};
+
+	slice_uint(variable_of_status(values, WSREP_INDEX, i), &local.index);
+	local.report.is_own = !has_two_samples(r->inv); /* then this one is older than both */
+	local.report.position = read_position(r, committed, (struct slice){0});
+	local.report.position.time = (int64_t)i;
+	if (state.len && !slice_is_like(state, "synced"))
+		local.report.state = REPORT_SYNCING;
+	return local;
+}
+
 /*
  * Reads a list such as "10.0.0.1:3306,10.0.0.2:3306,". The empty address is that of the arbitrator.
  */
 static void read_addresses(const struct cluster_export *e, struct slice list, struct slice where,
-                           bool quorum)
+                           bool quorum, struct local_status local)
 {
 	struct galera *g = inv_kind_memory(e->r, sizeof(*g));
 	unsigned facts = quorum ? GALERA_IN_PRIMARY : GALERA_IN_OTHERS;
@@ -312,11 +341,15 @@ static void read_addresses(const struct cluster_export *e, struct slice list, st
 
 	while (slice_cut(&list, ',', &address)) {
 		address = slice_trim(address);
-		n++;
-		if (slice_is(address, "AUTO"))
+		const bool is_local = n++ == local.index;
+
+		if (slice_is(address, "AUTO")) {
 			g->nameless = locate_text(&e->r->locator, where);
-		else
-			add_galera_member(e, (struct slice){0}, address, where, facts);
+			continue;
+		}
+		add_galera_member(e, (struct slice){0}, address, where, facts);
+		if (is_local && quorum)
+			e->cluster->last->own = local.report;
 	}
 	g->reachable[quorum] = n > g->reachable[quorum] ? n : g->reachable[quorum];
 }
@@ -339,15 +372,16 @@ static struct slice value_of_variable(const struct text_lines *lines, const char
 /* The text can have the status of several members, each with these variables. */
 static void read_wsrep_status(struct reader *r)
 {
-	static const char *const variables[] = {
+	static const char *const variables[WSREP_VARIABLES] = {
 		addresses_variable, status_variable, "wsrep_gcomm_uuid", "wsrep_cluster_size",
+		"wsrep_local_index", "wsrep_local_state_comment", "wsrep_last_committed",
 	};
 	struct galera *g = inv_kind_memory(r, sizeof(*g));
 	struct text_lines lines = lines_of(r->text);
 	struct cluster_export e = begin_galera(r, false);
 	slice_list values[COUNT_OF(variables)] = {{0}}, where = {0};
-	const slice_list *lists = &values[0], *states = &values[1], *ids = &values[2],
-	                 *sizes = &values[3];
+	const slice_list *lists = &values[WSREP_ADDRESSES], *states = &values[WSREP_STATUS],
+	                 *ids = &values[WSREP_ID], *sizes = &values[WSREP_SIZE];
 
 	while (lines_next(&lines))
 		for (size_t i = 0; i < COUNT_OF(variables); i++) {
@@ -372,12 +406,14 @@ static void read_wsrep_status(struct reader *r)
 		g->lacks_quorum |= !quorum;
 		if (i >= lists->len)
 			continue;
-		read_addresses(&e, lists->at[i], where.at[i], quorum);
+		read_addresses(&e, lists->at[i], where.at[i], quorum, read_local_status(r, values, i));
 		report_other_view(r, i < ids->len ? ids->at[i] : (struct slice){0},
 		                  slice_hash(lists->at[i]), where.at[i], "wsrep_incoming_addresses",
 		                  "has other members in each");
 	}
-	free_all(lists->at, states->at, ids->at, sizes->at, where.at);
+	for (size_t i = 0; i < COUNT_OF(values); i++)
+		vec_free(&values[i]);
+	vec_free(&where);
 }
 
 /* ---- SHOW VARIABLES LIKE 'wsrep_cluster_address' ---- */

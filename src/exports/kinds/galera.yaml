@@ -26,6 +26,28 @@ port: "-P"
 schemes:
   mysql: drop
   mariadb: drop
+options: "-h --host, -P --port, --protocol"
+local_port: "--protocol=TCP"
+timeout: 5
+ask:
+  galera: |
+    mariadb -e "SHOW STATUS LIKE 'wsrep%'; SHOW VARIABLES LIKE 'wsrep_node_name'" > status-HOST.txt
+twice: status-HOST.txt
+member:
+  each: "yes"
+  loses_vote: "yes"
+  name: wsrep_node_name
+  ready: "wsrep_local_state_comment=synced wsrep_cluster_status=primary wsrep_ready=on"
+  applied: wsrep_last_committed
+log:
+  unit: transaction|transactions
+  tolerance: 250
+  drift: 1000
+trusts: the members are Synced
+verifies:
+  restarted: "yes"
+  members: each named host, which must be Synced
+  position: wsrep_last_committed
 how: |
   mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members' > members.txt
   mariadb -e "SHOW STATUS LIKE 'wsrep%'" > status.txt

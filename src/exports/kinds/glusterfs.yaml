@@ -15,6 +15,9 @@ without:
 relatives: "gluster"
 address:
   gluster: "--remote-host=HOST"
+options: "--remote-host"
+timeout: 10
+trusts: connected peers run their bricks, and have nothing to heal
 how: |
   gluster volume info > volumes.txt
   gluster pool list > peers.txt

@@ -26,6 +26,9 @@ once:
 address:
   hdfs fsck: "-fs hdfs://HOST:8020"
   hdfs dfsadmin: "-fs hdfs://HOST:8020"
+options: "-fs"
+timeout: 15
+trusts: the namenode has noticed every failed datanode
 how: |
   hdfs fsck / -files -blocks -racks > blocks.txt
   hdfs dfsadmin -report > datanodes.txt

@@ -10,6 +10,7 @@
 #include "base/strbuf.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
+#include "exports/kinds/kafka_sizes_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/key_value_pairs_p.h"
@@ -160,6 +161,10 @@ struct quorum {
 
 /* A voter is down if it hasn't fetched for so long. It fetches twice a second while it is up. */
 #define MAX_SILENCE_MS 10000u
+/* A voter of a live cluster has caught up if it had all entries so recently. */
+#define A_MOMENT_MS 2000u
+/* What it may lack if an output has no times. */
+#define MAX_TRAILING_ENTRIES 250u
 
 #define REPLICATION_COMMAND "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
 
@@ -327,22 +332,24 @@ static void finish_quorum_replication(struct reader *r)
 }
 
 /* Returns whether a time of a follower is recent. `now` is the latest time in the table. */
-static bool is_recent(const struct last_fetch *fetch, struct slice time, uint64_t now)
+static bool is_recent(const struct last_fetch *fetch, struct slice time, uint64_t now,
+                      uint64_t limit)
 {
 	uint64_t ms;
 
 	if (!slice_uint(time, &ms))
 		return false;
-	return fetch->is_age ? ms <= MAX_SILENCE_MS : ms + MAX_SILENCE_MS >= now;
+	return fetch->is_age ? ms <= limit : ms + limit >= now;
 }
 
 /* A busy log always has new entries, so the time counts, as in Strimzi's KafkaQuorumCheck. */
-static bool is_far_behind(const struct last_fetch *fetch, uint64_t now)
+static bool is_far_behind(const struct reader *r, const struct last_fetch *fetch, uint64_t now)
 {
+	const uint64_t limit = r->inv->options.live ? A_MOMENT_MS : MAX_SILENCE_MS;
 	uint64_t lag = 0;
 
 	slice_uint(fetch->lag, &lag);
-	return fetch->caught_up.len ? lag && !is_recent(fetch, fetch->caught_up, now) :
+	return fetch->caught_up.len ? lag && !is_recent(fetch, fetch->caught_up, now, limit) :
 	                              lag > MAX_TRAILING_ENTRIES;
 }
 
@@ -366,9 +373,9 @@ static void add_follower(struct quorum *q, const struct last_fetch *fetch, uint6
 
 	if (!fetch->time.len) {
 		inv_lacks_field(q->r, fetch->id, slice_of("LastFetchTimestamp"));
-	} else if (is_recent(fetch, fetch->time, now)) {
+	} else if (is_recent(fetch, fetch->time, now, MAX_SILENCE_MS)) {
 		note_active_controller(q->r, machine);
-		if (is_far_behind(fetch, now))
+		if (is_far_behind(q->r, fetch, now))
 			mark_behind(q, machine, fetch->lag);
 	} else {
 		inv_doubt_machine(q->r, fetch->id, &silent_follower, machine);
@@ -1241,4 +1248,7 @@ static const struct export_shape kafka_shapes[] = {
 	                              "^Current partition reassignments:"}},
 	{.name = NULL},
 };
-const struct kind kafka_kind = {.name = "kafka", .shapes = kafka_shapes, .release = release_kafka};
+const struct kind kafka_kind = {
+	.name = "kafka", .shapes = kafka_shapes, .read_answers = read_kafka_sizes,
+	.release = release_kafka,
+};

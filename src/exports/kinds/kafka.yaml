@@ -41,10 +41,28 @@ programs:
   kafka-topics.sh: kafka-topics /opt/kafka/bin/kafka-topics.sh /opt/bitnami/kafka/bin/kafka-topics.sh
   kafka-broker-api-versions.sh: kafka-broker-api-versions /opt/kafka/bin/kafka-broker-api-versions.sh /opt/bitnami/kafka/bin/kafka-broker-api-versions.sh
   kafka-metadata-quorum.sh: kafka-metadata-quorum /opt/kafka/bin/kafka-metadata-quorum.sh /opt/bitnami/kafka/bin/kafka-metadata-quorum.sh
+  kafka-get-offsets.sh: kafka-get-offsets /opt/kafka/bin/kafka-get-offsets.sh /opt/bitnami/kafka/bin/kafka-get-offsets.sh
+  kafka-log-dirs.sh: kafka-log-dirs /opt/kafka/bin/kafka-log-dirs.sh /opt/bitnami/kafka/bin/kafka-log-dirs.sh
 optional:
   controllers.txt: "yes"
 schemes:
   plaintext: drop
+options: "--bootstrap-server"
+cluster_options: "--bootstrap-server --command-config"
+timeout: 15
+ask:
+  kafka: |
+    kafka-get-offsets.sh --bootstrap-server HOST:9092 --time -2 > offsets.txt
+    kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe > sizes.txt
+twice: sizes.txt
+log:
+  unit: bytes
+  tolerance: 1048576   # replica.fetch.max.bytes
+trusts: in-sync replicas have caught up, although Kafka lets them lag for 30 s
+verifies:
+  restarted: "yes"
+  members: all, with kafka-broker-api-versions.sh
+  position: the size of each replica; only its growth after retention or compaction
 how: |
   kafka-topics.sh --bootstrap-server HOST:9092 --describe > topics.txt
   kafka-broker-api-versions.sh --bootstrap-server HOST:9092 > brokers.txt

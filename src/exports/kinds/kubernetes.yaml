@@ -35,6 +35,10 @@ address:
 optional:
   statefulsets.json: "yes"
   budgets.json: "yes"
+options: "-s --server, -o --output"
+timeout: 10
+trusts: pods that are Ready are up and have caught up
+cluster_options: "--context --kubeconfig --cluster -s --server --user --token --as --as-group --certificate-authority --client-certificate --client-key --tls-server-name"
 how: |
   kubectl get nodes -o json > nodes.json
   kubectl get pods -A -o json > pods.json

@@ -15,6 +15,7 @@ shapes:
   sites: mc admin replicate info
 refused:
   people: "this is text for people: run 'mc admin info --json ALIAS'"
+trusts: drives that are online and not healing have all objects
 how: |
   mc admin info --json ALIAS > info.json
   faultline import info.json -o cluster.yaml

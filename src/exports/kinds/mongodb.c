@@ -21,7 +21,6 @@ struct mongo_member {
 	struct slice oplog; /* in the status: position of the time of its last operation */
 	struct slice delay, old_delay; /* 'secondaryDelaySecs', and 'slaveDelay' before 5.0 */
 	bool arbiter;
-	bool is_behind; /* in the status: its last operation is much older than the primary's */
 };
 
 struct mongo_set {
@@ -33,11 +32,10 @@ struct mongo_set {
 	VEC(struct mongo_member) members;
 };
 
-/* Members of all exports. The status shows which are behind, and the configuration why. */
+/* Members of all exports. */
 struct marked_member { struct marked_member *next; uint32_t shard, machine; };
 struct mongodb {
 	struct marked_member *configured, *in_status;
-	struct marked_member *behind, *delayed;
 	struct marked_member *beside_nonvoters; /* their status counts fewer votes than members */
 };
 
@@ -114,6 +112,37 @@ static struct slice state_word(const struct mongo_member *m)
 	return m->state;
 }
 
+/*
+ * Returns the time of a member's last operation in seconds, or 0. It is {"$timestamp": {"t": N}} in
+ * JSON, and Timestamp({ t: N, i: 1 }) or Timestamp(N, 1) in shells.
+ */
+static uint64_t last_operation(const struct mongo_member *m)
+{
+	struct slice time = {0}, call = {0};
+	uint64_t seconds = 0;
+	struct jr j;
+
+	jr_reopen(m->set->r->json, m->oplog, &j);
+	jr_read(&j, NULL, {"ts.$timestamp.t", .text = &time});
+	jr_reopen(m->set->r->json, m->oplog, &j);
+	jr_read(&j, NULL, {"ts", .place = &call});
+	if (!time.len)
+		time = slice_strip(slice_inside(call, "Timestamp(", ","), "{ t:");
+	return slice_uint(time, &seconds) ? seconds : 0;
+}
+
+/* A position is a timestamp: seconds in the upper half, and a counter in the lower one. */
+static void report_mongo_member(const struct mongo_member *m, uint32_t machine)
+{
+	struct reader *r = m->set->r;
+	const uint64_t seconds = slice_is_any(m->state, "PRIMARY|SECONDARY") ? last_operation(m) : 0;
+
+	inv_report_member(r, (struct member_report){
+		.machine = machine, .is_delayed = is_delayed(m),
+		.position = {.is_known = seconds > 0, .applied = seconds << 32, .sample = r->source + 1u},
+	});
+}
+
 static void add_mongo_replica(const struct mongo_member *m, uint32_t shard, unsigned rank)
 {
 	struct reader *r = m->set->r;
@@ -135,10 +164,7 @@ static void add_mongo_replica(const struct mongo_member *m, uint32_t shard, unsi
 	if (r->topology)
 		return;
 	mark_member(r, m->set->is_status ? &mongodb->in_status : &mongodb->configured, shard, machine);
-	if (is_delayed(m))
-		mark_member(r, &mongodb->delayed, shard, machine);
-	if (m->is_behind)
-		mark_member(r, &mongodb->behind, shard, machine);
+	report_mongo_member(m, machine);
 }
 
 static uint32_t add_replica_set(struct mongo_set *set)
@@ -246,54 +272,6 @@ static void read_status_member(struct jr *j, void *target)
 		add_valid_member(j, &m);
 }
 
-/* An idle primary writes every 10 s, and flow control keeps a majority within 10 s of it. */
-#define MAX_LAG_SECONDS 60u
-
-/*
- * Returns the time of a member's last operation in seconds, or 0. It is {"$timestamp": {"t": N}} in
- * JSON, and Timestamp({ t: N, i: 1 }) or Timestamp(N, 1) in shells.
- */
-static uint64_t last_operation(const struct mongo_member *m)
-{
-	struct slice time = {0}, call = {0};
-	uint64_t seconds = 0;
-	struct jr j;
-
-	jr_reopen(m->set->r->json, m->oplog, &j);
-	jr_read(&j, NULL, {"ts.$timestamp.t", .text = &time});
-	jr_reopen(m->set->r->json, m->oplog, &j);
-	jr_read(&j, NULL, {"ts", .place = &call});
-	if (!time.len)
-		time = slice_strip(slice_inside(call, "Timestamp(", ","), "{ t:");
-	return slice_uint(time, &seconds) ? seconds : 0;
-}
-
-static void find_members_behind(struct mongo_set *set)
-{
-	uint64_t newest = 0;
-
-	VEC_EACH(m, &set->members)
-		if (slice_is(m->state, "PRIMARY"))
-			newest = last_operation(m);
-	VEC_EACH(m, &set->members) {
-		uint64_t own = slice_is(m->state, "SECONDARY") ? last_operation(m) : 0;
-
-		m->is_behind = own && own < newest && newest - own > MAX_LAG_SECONDS;
-	}
-}
-
-/* Marks the secondaries that are far behind, unless they are configured so. */
-static void mark_members_behind(struct inventory *inv, const struct mongodb *mongodb)
-{
-	gather_replicas(inv);
-	for (const struct marked_member *m = mongodb->behind; m; m = m->next) {
-		if (has_mark(mongodb->delayed, m->machine))
-			continue;
-		for (uint32_t i = inv->shards.at[m->shard].first; i < end_of_replicas(inv, m->shard); i++)
-			inv->replicas.at[i].lagging |= inv->replicas.at[i].machine == m->machine;
-	}
-}
-
 static bool has_configuration(const struct inventory *inv, const struct mongodb *mongodb,
                               uint32_t shard)
 {
@@ -328,7 +306,6 @@ static void finish_mongo_status(struct reader *r)
 {
 	const struct mongodb *mongodb = inv_kind_memory(r, sizeof(*mongodb));
 
-	mark_members_behind(r->inv, mongodb);
 	check_configured(r, mongodb);
 }
 
@@ -373,7 +350,6 @@ static void read_set_status(struct reader *r)
 	read_json(r, &set, {"set", .text = &set.name}, {"votingMembersCount", .number = &votes},
 	          {"members[]", .call = read_status_member}, {"[]", .call = read_status_member});
 	mark_arbiters(&set);
-	find_members_behind(&set);
 	uint32_t shard = add_replica_set(&set);
 	inv_mark_inexact(r, shard);
 	if (lacks_primary(&set))

@@ -21,6 +21,24 @@ address:
 schemes:
   mongodb: "{url}"
   mongodb+srv: "{url}"
+options: "--host"
+timeout: 10
+ask:
+  mongodb: |
+    mongosh --quiet --eval 'h = db.isMaster(); print("me:", h.me); print("serves:", h.ismaster || h.secondary || h.arbiterOnly); if (h.lastWrite) { t = h.lastWrite.opTime.ts; print("applied:", [t.high ?? t.t, t.low ?? t.i].map(function (n) { return (n < 0 ? n + 2 ** 32 : n).toString(16) }).join("/")) }' > state-HOST.txt
+twice: state-HOST.txt
+member:
+  each: "yes"
+  port: 27017
+  name: me
+  ready: serves=true
+  applied: applied
+log:
+  tolerance: 257698037760   # 60 s: an idle primary writes every 10 s, and flow control keeps a majority within 10 s
+trusts: the secondaries have caught up
+verifies:
+  members: each named host, with isMaster
+  position: the time of the last applied operation
 how: |
   mongosh --quiet --eval 'EJSON.stringify(rs.conf())' > conf.json
   mongosh --quiet --eval 'EJSON.stringify(rs.status())' > status.json

@@ -28,6 +28,26 @@ address:
 port: "-P"
 schemes:
   mysql: drop
+options: "-h --host, -P --port, --protocol"
+local_port: "--protocol=TCP"
+timeout: 5
+ask:
+  mysql: |
+    mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied" > state-HOST.txt
+twice: state-HOST.txt
+member:
+  each: "yes"
+  loses_vote: "yes"
+  port: 3306
+  name: id
+  ready: state=online
+  applied: applied
+log:
+  unit: transaction|transactions
+trusts: members that are ONLINE have applied their queues
+verifies:
+  members: each named host, which must be ONLINE
+  position: the group's part of gtid_executed
 how: |
   mysql -e 'SELECT * FROM performance_schema.replication_group_members' > members.txt
   faultline import members.txt -o cluster.yaml

@@ -366,6 +366,9 @@ static void join_replies(struct reader *r)
 		}
 		inv_set_flags(&reply->r, add_server(reply, reply->self, reply->r.text), FOUND_UP);
 		inv_add_id(&reply->r, machine_named(r->inv, reply->self), reply->id);
+		inv_report_member(&reply->r, (struct member_report){
+			.machine = machine_named(r->inv, reply->self), .is_own = true,
+		});
 		/* a server that others can't reach is down, unless it has replied */
 		VEC_EACH(group, &reply->groups)
 			VEC_EACH(peer, &group->others) {

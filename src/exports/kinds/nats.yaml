@@ -13,6 +13,12 @@ shapes:
 refused:
   people: "this is text for people: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server"
   server: "this doesn't have the streams: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server"
+timeout: 10
+member:
+  each: "yes"
+trusts: replicas that their leader calls current have caught up
+verifies:
+  members: each named host, with /jsz
 how: |
   curl -sS 'http://HOST:8222/jsz?accounts=true&streams=true&config=true&limit=1000000' > jsz-HOST.json
   faultline import jsz-HOST.json -o cluster.yaml

@@ -11,7 +11,8 @@
 #include "exports/text_table_p.h"
 
 struct patroni_member {
-	struct slice cluster, group, name, host, role, state, timeline, lag, where;
+	struct slice cluster, group, name, host, role, state, timeline, where;
+	struct slice lag, replay_lag; /* the first one is about what it has received */
 	uint32_t shard;
 	bool never_leads, never_in_sync;
 };
@@ -102,105 +103,29 @@ static bool is_patroni_member_behind(const struct patroni_list *list,
 
 /* ---- GET /patroni: what a member says about itself ---- */
 
-struct own_answer {
-	struct own_answer *next;
-	struct slice name, server; /* versions before 3.1 print no name */
-	bool runs;
-	uint64_t written, received; /* bytes of the log, on a primary and on a standby; 0: unknown */
-};
-
-struct patroni { struct own_answer *answers; };
-
-static bool is_answer_of(const struct own_answer *a, const struct found_machine *m)
-{
-	if (a->name.len)
-		return slice_is(a->name, m->name);
-	CLEANUP(free_pointer) char *server = xstrndup(a->server.at, a->server.len);
-	return has_host(server, m->name) || (m->host && has_host(server, m->host));
-}
-
-/* Returns the end of the log on the primary, or 0 unless exactly one has answered. */
-static uint64_t find_end_of_log(const struct patroni *patroni)
-{
-	uint64_t end = 0;
-
-	for (const struct own_answer *a = patroni->answers; a; a = a->next) {
-		if (a->written && end)
-			return 0;
-		end = a->written ? a->written : end;
-	}
-	return end;
-}
-
-/* The lag in the list is as old as Patroni's last loop. Synchronous standbys have all writes. */
-static void compare_log_position(struct reader *r, uint32_t machine, const struct own_answer *a,
-                                 uint64_t end)
-{
-	struct inventory *inv = r->inv;
-
-	if (!a->received || end <= a->received + ((uint64_t)MAX_LAG << 20))
-		return;
-	gather_replicas(inv);
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		if (inv->work->service_kinds.at[inv->shards.at[g].service] != r->kind)
-			continue;
-		for (uint32_t i = inv->shards.at[g].first; i < end_of_replicas(inv, g); i++) {
-			if (inv->replicas.at[i].machine != machine || inv->replicas.at[i].role != ROLE_STANDBY)
-				continue;
-			inv->replicas.at[i].lagging = true;
-			inv_set_lag(r, machine, in_megabytes(end - a->received), "MB");
-		}
-	}
-}
-
 /*
  * The list comes from the consensus store, which keeps the entry of a member that has lost power
  * until its ttl ends. Only the member itself can confirm it.
  */
-static void compare_own_answers(struct reader *r)
-{
-	static const struct doubt_form stale = {
-		"ttl", READING_NONE, "members that failed less than Patroni's ttl (30 s) ago, which it still lists as running",
-		.fix = "name all members after 'connect patroni', so that each is asked", .message = "",
-	};
-	const struct patroni *patroni = inv_kind_memory(r, sizeof(*patroni));
-	bool all_answered = true;
+static const struct doubt_form stale_list = {
+	"ttl", READING_NONE, "members that failed less than Patroni's ttl (30 s) ago, which it still lists as running",
+	.fix = "name all members after 'connect patroni', so that each is asked", .message = "",
+};
 
-	VEC_EACH(named, &r->inv->work->named_machines) {
-		const struct found_machine *m = &r->inv->machines.at[named->machine];
-		bool answered = false;
-
-		if (r->inv->work->sources.at[named->source].kind != r->kind || !(named->flags & FOUND_UP))
-			continue;
-		for (const struct own_answer *a = patroni->answers; a; a = a->next) {
-			if (!is_answer_of(a, m))
-				continue;
-			answered = true;
-			if (a->runs)
-				compare_log_position(r, named->machine, a, find_end_of_log(patroni));
-			else
-				inv_set_flags(r, named->machine, FOUND_DOWN);
-		}
-		all_answered &= answered || has_no_answer(r->inv, m->name) ||
-		                (m->host && has_no_answer(r->inv, m->host));
-	}
-	if (!all_answered)
-		inv_doubt(r, r->text, &stale);
-}
-
+/* A standby replays all that it has received before a promotion. Before 3.1, there is no name. */
 static void read_own_answer(struct reader *r)
 {
-	struct patroni *patroni = inv_kind_memory(r, sizeof(*patroni));
-	struct own_answer a = {.next = patroni->answers, .server = r->server};
-	struct slice state = {0};
+	struct member_report report = {.machine = NOTHING, .is_own = true};
+	struct slice state = {0}, end = {0}, replayed = {0};
 
-	read_json(r, NULL, {"state", .text = &state}, {"patroni.name", .text = &a.name},
-	          {"xlog.location", .number = &a.written},
-	          {"xlog.received_location", .number = &a.received});
-	a.runs = slice_is(state, "running");
+	read_json(r, NULL, {"state", .text = &state}, {"patroni.name", .text = &report.name},
+	          {"xlog.location", .text = &end}, {"xlog.received_location", .text = &end},
+	          {"xlog.replayed_location", .text = &replayed});
+	report.state = slice_is(state, "running") ? REPORT_READY : REPORT_DOWN;
+	report.position = read_position(r, replayed, end);
+	report.position.sample = 0;
 	inv_lacks_states(r);
-	if (a.name.len || a.server.len)
-		patroni->answers = arena_copy(&r->inv->arena, &a, sizeof(a));
+	inv_report_member(r, report);
 }
 
 /* ---- the cluster ---- */
@@ -260,6 +185,20 @@ static void check_role(const struct patroni_list *list, const struct patroni_mem
 		inv_add_detail(r, inv_doubt(r, m->where, &unknown_role), m->role);
 }
 
+/*
+ * Patroni doesn't show recovery_min_apply_delay, but a delayed standby needs the tag nofailover. It
+ * never matters what such a standby has replayed.
+ */
+static void report_replay_lag(const struct patroni_list *list, const struct patroni_member *m,
+                              uint32_t machine)
+{
+	struct member_report report = {.machine = machine, .is_delayed = m->never_leads && !is_leader(m)};
+
+	if (slice_uint(slice_before(m->replay_lag, "."), &report.lag) && !list->in_bytes)
+		report.lag = MIN(report.lag, UINT32_MAX) << 20;
+	inv_report_member(list->r, report);
+}
+
 static void add_patroni_replica(struct patroni_list *list, const struct patroni_member *m,
                                 struct synchronous_standbys has)
 {
@@ -274,6 +213,7 @@ static void add_patroni_replica(struct patroni_list *list, const struct patroni_
 	inv_set_host(r, machine, m->host);
 	inv_state_word(r, machine, m->state, m->where);
 	check_role(list, m);
+	report_replay_lag(list, m, machine);
 	inv_add_replica(r, m->shard, machine, role_of_patroni_member(m, has), is_leader(m) ? 0 : 1);
 	if (!is_leader(m) && slice_is_any(m->state, "starting|stopping|restarting")) {
 		inv_mark_lagging(r);
@@ -298,8 +238,6 @@ static void add_patroni_members(struct patroni_list *list)
 
 	require_consensus_store(r);
 	count_cluster_notes(list);
-	if (!r->topology)
-		inv_call_at_end(r, compare_own_answers);
 	/* sharded clusters have a group for each shard, and others one with the name of the cluster */
 	VEC_EACH(m, &list->members) {
 		uint32_t service = inv_service(r, m->cluster.len ? m->cluster : list->cluster, m->where);
@@ -331,7 +269,8 @@ CELL_IS_ANY(is_running_state, "running|streaming|starting|stopped|stopping|crash
 
 enum member_cell { MEMBER_CLUSTER, MEMBER_GROUP, MEMBER_NAME, MEMBER_HOST, MEMBER_ROLE,
                    MEMBER_LEADER, MEMBER_STATE, MEMBER_TAGS, MEMBER_NOFAILOVER,
-                   MEMBER_PRIORITY, MEMBER_NOSYNC, MEMBER_TIMELINE, MEMBER_LAG, MEMBER_CELLS };
+                   MEMBER_PRIORITY, MEMBER_NOSYNC, MEMBER_TIMELINE, MEMBER_LAG,
+                   MEMBER_REPLAY_LAG, MEMBER_CELLS };
 
 static const struct table_form member_table = {
 	.ncells = MEMBER_CELLS, .is_row_word = is_running_state, .rows = "members", .has_paths = true,
@@ -349,9 +288,9 @@ static const struct table_form member_table = {
 		{{".Tags.nosync"}, NULL, 0},
 		{{"TL", "timeline"}, cell_is_number, 0},
 		{{"Lag in MB", "Lag", "Receive Lag"}, NULL, 0},
+		{{"Replay Lag", "replay_lag"}, NULL, 0},
 		{{"Receive LSN"}, NULL, 0},
 		{{"Replay LSN"}, NULL, 0},
-		{{"Replay Lag"}, NULL, 0},
 		{{"Pending restart"}, NULL, 0},
 		{{"Pending restart reason"}, NULL, CELL_WORDS},
 		{{"Scheduled restart"}, NULL, CELL_WORDS},
@@ -425,7 +364,7 @@ static void read_patroni_table(struct reader *r)
 			.name = name, .host = cells[MEMBER_HOST],
 			.role = cells[MEMBER_LEADER].len ? slice_of("Leader") : cells[MEMBER_ROLE],
 			.state = cells[MEMBER_STATE], .timeline = cells[MEMBER_TIMELINE],
-			.lag = cells[MEMBER_LAG], .where = t.row.line,
+			.lag = cells[MEMBER_LAG], .replay_lag = cells[MEMBER_REPLAY_LAG], .where = t.row.line,
 			.never_leads = never_leads(cells),
 			.never_in_sync = slice_is_like(cells[MEMBER_NOSYNC], "true") ||
 			                 slice_is_like(tag_value(cells[MEMBER_TAGS], "nosync"), "true"),
@@ -445,4 +384,4 @@ static const struct export_shape patroni_shapes[] = {
 	 .marks = {"patroni.scope patroni.version"}},
 	{.name = NULL},
 };
-const struct kind patroni_kind = {.name = "patroni", .shapes = patroni_shapes};
+const struct kind patroni_kind = {.name = "patroni", .shapes = patroni_shapes, .unasked = &stale_list};

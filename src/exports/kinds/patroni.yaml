@@ -46,9 +46,22 @@ optional:
   member-HOST.json: "yes"
   members.json: "yes"
   status.json: "yes"
+options: "-f --format"
+timeout: 5
+twice: member-HOST.json status.json
+member:
+  each: "yes"
+log:
+  unit: bytes
+  tolerance: 1048576   # maximum_lag_on_failover
+trusts: the lag in Patroni's list is current
+verifies:
+  restarted: "yes"
+  members: each named host, with GET /patroni
+  position: the replayed WAL location
 how: |
   curl -sS http://HOST:8008/cluster > patroni.json
-  curl -sS http://HOST:8008/patroni -m 3 > member-HOST.json
+  curl -sS http://HOST:8008/patroni > member-HOST.json
   etcdctl member list -w json > members.json
   etcdctl endpoint status --cluster -w json > status.json 2>&1
   faultline import patroni.json member-*.json members.json status.json -o cluster.yaml

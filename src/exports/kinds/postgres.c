@@ -18,6 +18,8 @@ struct postgres_row {
 	struct slice sender, status;         /* whom it follows, if it is a standby */
 	struct slice name, address, host;    /* of a standby that follows it */
 	struct slice state, sync;
+	struct slice sent, replayed;         /* positions of that standby */
+	struct slice position, delay;        /* of the server itself */
 	struct slice standby_names;          /* synchronous_standby_names of the server */
 	bool has_standby_names;              /* the query asked for them */
 };
@@ -26,7 +28,8 @@ struct postgres_row {
 struct postgres_server {
 	struct slice name, address;
 	const struct postgres_row *row; /* of the primary about it, or NULL */
-	bool replied, leads, follows;
+	const struct postgres_row *own; /* one that it printed itself, or NULL */
+	bool leads, follows;
 	struct slice where;
 };
 typedef VEC(struct postgres_server) server_list;
@@ -43,7 +46,8 @@ CELL_IS_ANY(is_recovery, "t|f|true|false")
 
 enum postgres_cell { SENDER_NAME, SENDER_ADDRESS, SENDER_HOSTNAME, SENDER_STATE, SENDER_SYNC,
                      SERVER_NAME, SERVER_RECOVERY, RECEIVER_SENDER, RECEIVER_STATUS,
-                     RECEIVER_CONNECTION, SERVER_STANDBY_NAMES, POSTGRES_CELLS };
+                     RECEIVER_CONNECTION, SERVER_STANDBY_NAMES, SENDER_SENT, SENDER_REPLAYED,
+                     SERVER_POSITION, SERVER_DELAY, POSTGRES_CELLS };
 
 #define REPLICATION_COLUMNS(name, sender, receiver) { \
 	{{"application_name"}, NULL, name}, {{"client_addr"}, NULL, 0}, \
@@ -52,6 +56,8 @@ enum postgres_cell { SENDER_NAME, SENDER_ADDRESS, SENDER_HOSTNAME, SENDER_STATE,
 	{{"pg_is_in_recovery", "standby"}, is_recovery, 0}, {{"sender_host"}, NULL, receiver}, \
 	{{"status"}, NULL, receiver}, {{"conninfo"}, NULL, CELL_WORDS}, \
 	{{"synchronous_standby_names"}, NULL, CELL_WORDS}, \
+	{{"sent_lsn", "sent_location"}, NULL, 0}, {{"replay_lsn", "replay_location"}, NULL, 0}, \
+	{{"applied_lsn"}, NULL, 0}, {{"apply_delay"}, NULL, 0}, \
 }
 static const struct table_form replication_table = {
 	.ncells = POSTGRES_CELLS, .columns = REPLICATION_COLUMNS(CELL_WORDS, CELL_REQUIRED, 0),
@@ -84,6 +90,8 @@ static void read_replication(struct reader *r)
 			.status = cells[RECEIVER_STATUS], .name = cells[SENDER_NAME],
 			.address = cells[SENDER_ADDRESS], .host = cells[SENDER_HOSTNAME],
 			.state = cells[SENDER_STATE], .sync = cells[SENDER_SYNC],
+			.sent = cells[SENDER_SENT], .replayed = cells[SENDER_REPLAYED],
+			.position = cells[SERVER_POSITION], .delay = cells[SERVER_DELAY],
 			.standby_names = cells[SERVER_STANDBY_NAMES],
 			.has_standby_names = t.has[SERVER_STANDBY_NAMES],
 		};
@@ -186,7 +194,7 @@ static void find_postgres_servers(struct inventory *inv, const struct postgres *
 			row->server.len ?
 				find_postgres_server(inv, all, row->server, (struct slice){0}, row->where) :
 				find_unnamed_server(inv, postgres, all, row->where);
-		s->replied = true;
+		s->own = row;
 		s->leads |= !standby;
 		s->follows |= standby && slice_is(row->status, "streaming");
 	}
@@ -277,6 +285,25 @@ static void set_synchronous(struct reader *r, uint32_t shard, struct synchrony s
 		                inv_printf(r, "%u", synchrony.candidates + 1).at);
 }
 
+static bool is_delayed_standby(const struct postgres_server *s)
+{
+	return !s->leads && s->own && s->own->delay.len && !slice_is(s->own->delay, "0");
+}
+
+static void report_positions(const struct postgres_server *s, uint32_t machine)
+{
+	if (s->own)
+		inv_report_member(s->own->r, (struct member_report){
+			.machine = machine, .is_own = true, .is_delayed = is_delayed_standby(s),
+			.position = read_position(s->own->r, s->own->position, (struct slice){0}),
+		});
+	if (s->row)
+		inv_report_member(s->row->r, (struct member_report){
+			.machine = machine,
+			.position = read_position(s->row->r, s->row->replayed, s->row->sent),
+		});
+}
+
 /* Returns the machine of a server. */
 static uint32_t add_postgres_machine(struct reader *r, const struct postgres_server *s)
 {
@@ -287,10 +314,11 @@ static uint32_t add_postgres_machine(struct reader *r, const struct postgres_ser
 		count_note(r, s->where, NOTE_GUESSED,
 		           "the primary is called 'primary', because pg_stat_replication doesn't have its name");
 	inv_set_host(r, machine, s->address.len ? s->address : name);
-	if (s->replied)
+	if (s->own)
 		inv_set_flags(r, machine, FOUND_UP);
 	else if (s->row)
 		inv_state_word(s->row->r, machine, s->row->state, s->row->where);
+	report_positions(s, machine);
 	return machine;
 }
 
@@ -315,9 +343,11 @@ static void add_standby_replica(struct reader *r, uint32_t shard, uint32_t machi
 	struct slice state = s->row ? s->row->state : (struct slice){0};
 	bool confirms = is_sync_state(sync) ? !slice_is(sync, "async") :
 	                                      is_named_as_synchronous(synchrony, s->name);
+	enum role role = confirms ? ROLE_VOTER : ROLE_STANDBY;
 
-	inv_add_replica(r, shard, machine, confirms ? ROLE_VOTER : ROLE_STANDBY,
-	                slice_is_any(sync, "sync|quorum") ? 1 : 2);
+	if (is_delayed_standby(s))
+		role = confirms ? ROLE_FOLLOWER : ROLE_LEARNER;
+	inv_add_replica(r, shard, machine, role, slice_is_any(sync, "sync|quorum") ? 1 : 2);
 	if (!s->follows || (is_sender_state(state) && !slice_is(state, "streaming")))
 		inv_mark_lagging(r);
 }
@@ -333,7 +363,7 @@ static void check_sync_state(struct reader *r, uint32_t machine, const struct po
 
 	if (s->row && !is_sync_state(s->row->sync))
 		inv_doubt_machine(s->row->r, s->row->where, &hidden, machine);
-	else if (s->follows && !(primary && primary->replied))
+	else if (s->follows && !(primary && primary->own))
 		inv_doubt_machine(r, r->text, &hidden, machine);
 }
 

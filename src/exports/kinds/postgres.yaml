@@ -20,12 +20,24 @@ shapes:
 schemes:
   postgres: "-d postgresql://{path}"
   postgresql: "-d postgresql://{path}"
+options: "-h --host, -p --port, -d --dbname"
+timeout: 5
+twice: postgres-HOST.txt
+member:
+  each: "yes"
+log:
+  unit: bytes
+  tolerance: 16777216   # one WAL segment
+trusts: standbys that are streaming have caught up
+verifies:
+  members: each named host
+  position: the replayed WAL location
 how: |
-  psql -h HOST -d postgres -c "SELECT 'HOST' AS server, pg_is_in_recovery(), w.sender_host, w.status, r.application_name, r.client_addr, r.state, r.sync_state, current_setting('synchronous_standby_names') AS synchronous_standby_names FROM (SELECT 1) AS x LEFT JOIN pg_stat_wal_receiver w ON true LEFT JOIN pg_stat_replication r ON true" > postgres-HOST.txt
+  psql -h HOST -d postgres -c "SELECT 'HOST' AS server, pg_is_in_recovery(), w.sender_host, w.status, r.application_name, r.client_addr, r.state, r.sync_state, current_setting('synchronous_standby_names') AS synchronous_standby_names, CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END AS applied_lsn, current_setting('recovery_min_apply_delay', true) AS apply_delay FROM (SELECT 1) AS x LEFT JOIN pg_stat_wal_receiver w ON true LEFT JOIN pg_stat_replication r ON true" > postgres-HOST.txt
   faultline import postgres-HOST.txt -o cluster.yaml
 
   Run it for each server, and import all files together. The primary alone is enough, but then a standby that is down is
   missing. The output of 'SELECT * FROM pg_stat_replication' and of pg_stat_wal_receiver also works. The user needs the
   role pg_monitor. For passwords, psql reads ~/.pgpass.
 
-  Not imported: standbys that are down, unless they are asked; delays; and locations.
+  Not imported: standbys that are down, unless they are asked, and locations.

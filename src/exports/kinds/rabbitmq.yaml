@@ -36,6 +36,9 @@ parts:
   list: rabbitmqctl list_vhosts
   read: "rabbitmqctl list_queues -p {} name type leader members online pid"
   options: "-p --vhost"
+options: "--formatter"
+timeout: 10
+trusts: members that are online have caught up
 how: |
   curl -sS -u USER:PASSWORD http://HOST:15672/api/queues > queues.json
   curl -sS -u USER:PASSWORD http://HOST:15672/api/nodes > nodes.json

@@ -352,7 +352,7 @@ struct sentinel_row {
 
 enum sentinel_cell {
 	CELL_NAME, CELL_IP, CELL_PORT, CELL_FLAGS, CELL_MASTER_HOST, CELL_MASTER_PORT,
-	CELL_REPLICAS, CELL_PRIORITY, CELL_LINK, SENTINEL_CELLS
+	CELL_REPLICAS, CELL_PRIORITY, CELL_LINK, CELL_RUN_ID, CELL_OFFSET, CELL_AGE, SENTINEL_CELLS
 };
 
 static const struct table_form sentinel_table = {
@@ -361,6 +361,7 @@ static const struct table_form sentinel_table = {
 		{{"port"}, cell_is_number, CELL_FILLED}, {{"flags"}, NULL, CELL_REQUIRED | CELL_FILLED},
 		{{"master-host"}, NULL, 0}, {{"master-port"}, NULL, 0}, {{"num-slaves"}, NULL, 0},
 		{{"slave-priority", "replica-priority"}, NULL, 0}, {{"master-link-status"}, NULL, 0},
+		{{"runid"}, NULL, 0}, {{"slave-repl-offset"}, NULL, 0}, {{"info-refresh"}, NULL, 0},
 	},
 };
 
@@ -397,6 +398,17 @@ static void set_sentinel_state(const struct sentinel_row *row, const struct slic
 		inv_lacks_field(r, row->where, slice_of("flags"));
 }
 
+/* A sentinel reads the offset of each replica at another time, and none of the primary. */
+static void report_offset(const struct sentinel_row *row, const struct slice *cells)
+{
+	struct log_position position = read_position(row->r, cells[CELL_OFFSET], (struct slice){0});
+	uint64_t age = 0;
+
+	slice_uint(cells[CELL_AGE], &age);
+	position.time = -(int64_t)MIN(age, UINT32_MAX);
+	inv_report_member(row->r, (struct member_report){.machine = row->machine, .position = position});
+}
+
 static void join_sentinel_rows(struct reader *r);
 
 static void add_sentinel_row(struct reader *own, const struct slice *cells, struct slice where)
@@ -428,6 +440,8 @@ static void add_sentinel_row(struct reader *own, const struct slice *cells, stru
 	row->machine = machine_at_redis_address(own, row->address, where);
 	slice_uint(cells[CELL_REPLICAS], &row->replicas);
 	set_sentinel_state(row, cells);
+	inv_add_id(own, row->machine, cells[CELL_RUN_ID]);
+	report_offset(row, cells);
 	redis->last = row;
 }
 

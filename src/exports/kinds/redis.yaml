@@ -38,6 +38,39 @@ schemes:
   rediss: "--tls"
   valkey: drop
   valkeys: "--tls"
+options: "-h -u -s, -p -u -s"
+timeout: 5
+ask:
+  redis: |
+    redis-cli -h HOST CLUSTER MYID > id-HOST.txt
+    redis-cli -h HOST INFO replication > info-HOST.txt
+  sentinel: |
+    redis-cli -h HOST INFO > info-HOST.txt
+# SENTINEL FAILOVER alone leaves the old primary writable, and loses those writes (Redis issue 6062).
+handover:
+  sentinel: |
+    {redis-cli -h PRIMARY -e CLIENT PAUSE 30000 WRITE} && sleep 1 &&
+    old=$({redis-cli -h HOST -p 26379 -e SENTINEL GET-MASTER-ADDR-BY-NAME NAME}) &&
+    {redis-cli -h HOST -p 26379 -e SENTINEL FAILOVER NAME} &&
+    for i in $(seq 25); do sleep 1;
+    new=$({redis-cli -h HOST -p 26379 -e SENTINEL GET-MASTER-ADDR-BY-NAME NAME}) &&
+    [ "$new" != "$old" ] && {redis-cli -h PRIMARY -e REPLICAOF} $new && break; done;
+    {redis-cli -h PRIMARY CLIENT UNPAUSE}
+twice: info-HOST.txt
+member:
+  each: "yes"
+  port: 6379
+  name: run_id
+  ready: "role=master|slave master_link_status=up master_sync_in_progress=0"
+  applied: slave_repl_offset master_repl_offset
+log:
+  unit: bytes
+  tolerance: 1048576
+trusts: the replicas have caught up
+verifies:
+  restarted: Cluster and Sentinel
+  members: each named host, with INFO
+  position: the replication offset
 how: |
   redis-cli -h HOST CLUSTER NODES > nodes.txt
   faultline import nodes.txt -o cluster.yaml

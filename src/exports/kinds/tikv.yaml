@@ -33,6 +33,9 @@ refused:
 without:
   config: pd-ctl store
 relatives: "tidb"
+options: "-u --pd"
+timeout: 10
+trusts: PD has noticed every failed store and pending peer
 how: |
   pd-ctl -u http://HOST:2379 store > stores.json
   pd-ctl -u http://HOST:2379 region > regions.json

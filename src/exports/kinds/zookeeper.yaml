@@ -14,6 +14,21 @@ refused:
   silent: "this server has no quorum, or it is starting: import zoo.cfg"
 programs:
   zkCli.sh: /usr/share/zookeeper/bin/zkCli.sh
+timeout: 5
+twice: state-HOST.txt
+member:
+  each: "yes"
+  ready: "Mode=leader|follower|observer|standalone zk_server_state=leader|follower|observer|standalone"
+  applied: Zxid
+log:
+  unit: transaction|transactions
+  tolerance: 250
+  epochs: "yes"
+trusts: the followers have caught up
+verifies:
+  restarted: "yes"
+  members: each named host, with srvr
+  position: Zxid
 how: |
   curl -sS gopher://HOST:2181/_srvr > state-HOST.txt
   zkCli.sh -server HOST:2181 config > servers.txt

@@ -44,8 +44,11 @@ static void json_allowed_stops(struct json *j, const struct can_parts *c)
 		json_names(j, "allowed_stops", &names);
 }
 
-static void json_first(struct json *j, const struct model *m, const struct maintenance_answer *a)
+static void json_first(struct json *j, const struct can_parts *c)
 {
+	const struct maintenance_answer *a = c->answer;
+	const struct model *m = j->model;
+
 	json_open_array(j, "first");
 	VEC_EACH(service, &a->incomplete)
 		json_add(j, "{do: 'repair', service: %s, command: ?%s}",
@@ -54,7 +57,8 @@ static void json_first(struct json *j, const struct model *m, const struct maint
 	VEC_EACH(h, &a->handovers) {
 		json_add(j, "{do: 'hand-over'");
 		json_named_shard(j, m, h->first);
-		json_add(j, "shards: %u, command: %s}", h->shards, handover_command_of(m, h->first));
+		json_add(j, "shards: %u, command: %s, run: ?%s}", h->shards,
+		         handover_command_of(m, h->first), aimed_handover(c, h));
 	}
 	VEC_EACH(machine, &a->catching_up)
 		json_add(j, "{do: 'wait', domain: place %u}", *machine);
@@ -128,13 +132,17 @@ static void json_caveats(struct json *j, const struct caveats *caveats)
 static void json_members(struct json *j, const struct can_parts *c)
 {
 	const struct absent_members *absent = &c->answer->absent;
+	CLEANUP(vec_release) place_list unasked = {0};
 
-	json_add(j, "settled: !%d", !has_absent_members(absent));
+	json_add(j, "settled: !%d", !has_absent_members(absent) && !c->question->has_unasked_members);
+	list_unasked_members(c, &unasked);
+	if (unasked.len)
+		json_places(j, "unasked", j->model, unasked.at, (uint32_t)unasked.len);
 	json_open_array(j, "behind");
 	VEC_EACH(member, &absent->behind)
 		json_add(j, "{domain: place %u, service: %s, lag: ?%s}", member->machine,
 		         str_text(j->model->strings, j->model->services[member->service].name),
-		         lag_of_member(c, member->machine));
+		         seen_member_at(c, member->machine).lag);
 	json_close(j);
 	if (c->report->oldest.name)
 		json_int(j, "age_s", c->report->oldest.seconds);
@@ -147,7 +155,7 @@ static void json_drain(struct json *j, struct can_parts *c)
 	if (!command)
 		return;
 	json_open_object(j, "drain");
-	json_text(j, "command", command);
+	json_text(j, "command", aimed_command(c, command));
 	json_names(j, "restarts", &c->drained[DRAIN_RESTART]);
 	json_names(j, "empty_dirs", &c->drained[DRAIN_SCRATCH]);
 	json_names(j, "switchovers", &c->drained[DRAIN_SWITCHOVER]);
@@ -170,7 +178,7 @@ void can_json(FILE *out, struct can_parts *c)
 		json_load_summary(&j, m, a->machines, a->limits);
 		json_close(&j);
 	}
-	json_first(&j, m, a);
+	json_first(&j, c);
 	json_open_array(&j, "instead");
 	VEC_EACH(other, &a->instead)
 		json_path(&j, NULL, m, other->place);

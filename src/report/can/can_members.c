@@ -2,6 +2,7 @@
 #include "report/can/can_p.h"
 
 #include "analysis/readings.h"
+#include "base/bisect.h"
 #include "report/export_status.h"
 #include "words/doubt_words.h"
 
@@ -65,12 +66,12 @@ static void add_already_down(struct can_parts *c)
 	answer_line(&c->form, LABEL_DOWN_ALREADY, "%s", sb_text(&text));
 }
 
-const char *lag_of_member(const struct can_parts *c, domain_id machine)
+struct seen_member seen_member_at(const struct can_parts *c, domain_id machine)
 {
-	ARRAY_EACH(lag, c->report->lags, c->report->nlags)
-		if (lag->machine == machine)
-			return lag->amount;
-	return NULL;
+	ARRAY_EACH(member, c->report->members, c->report->nmembers)
+		if (member->machine == machine)
+			return *member;
+	return (struct seen_member){.machine = machine};
 }
 
 static void add_behind(struct can_parts *c)
@@ -79,7 +80,7 @@ static void add_behind(struct can_parts *c)
 	const size_t shown = c->report->detail == DETAIL_ALL || n <= MOST_SHOWN ? n : MOST_SHOWN - 1;
 
 	ARRAY_EACH(member, c->answer->absent.behind.at, shown) {
-		const char *lag = lag_of_member(c, member->machine);
+		const char *lag = seen_member_at(c, member->machine).lag;
 
 		if (lag)
 			answer_line(&c->form, LABEL_BEHIND, "{place %u} lacks {text %s} of {service %u}",
@@ -107,10 +108,58 @@ static void add_unsettled(struct can_parts *c)
 		answer_line(&c->form, LABEL_FIRST, "wait until all members have caught up");
 }
 
+/* ---- what nobody has confirmed ---- */
+
+void list_unasked_members(const struct can_parts *c, place_list *ret)
+{
+	ARRAY_EACH(member, c->report->members, c->report->nmembers)
+		if (member->is_unasked)
+			vec_push(ret, member->machine);
+	vec_sort(ret, by_number);
+}
+
+static void add_unasked(struct can_parts *c, const place_list *unasked)
+{
+	const struct live_source *live = c->report->live;
+	struct answer_form *a = &c->form;
+	const char *names = answer_list(a, unasked->at, unasked->len, MOST_SHOWN, sb_add_place);
+	const char *server = live && live->server ? live->server : "one server";
+
+	answer_line(a, c->answer->allowed ? LABEL_NOT_CHECKED : LABEL_UNKNOWN,
+	            unasked->len == 1 ? "%s didn't answer for itself: this is {text %s}'s view"
+	                              : "%s didn't answer for themselves: this is {text %s}'s view",
+	            names, server);
+	if (!live || c->answer->allowed)
+		return;
+	if (!live->connect) {
+		answer_line(a, LABEL_FIND_OUT, "check that the commands of --dry-run work on each member");
+		return;
+	}
+	answer_line(a, LABEL_FIND_OUT, "name every member");
+	answer_command(a, "{text %s}", live->connect);
+}
+
+/* Saved exports only claim to be settled with --settled. */
+static void add_unconfirmed(struct can_parts *c)
+{
+	CLEANUP(vec_release) place_list unasked = {0};
+	const bool needs_settled = c->question->needs_settled;
+	const bool is_claimed = c->answer->allowed && (needs_settled || c->report->live);
+
+	list_unasked_members(c, &unasked);
+	if (unasked.len && (is_claimed || (needs_settled && c->report->live)))
+		add_unasked(c, &unasked);
+	if (!is_claimed)
+		return;
+	ARRAY_EACH(fact, c->report->trusted, c->report->ntrusted)
+		answer_line(&c->form, LABEL_ASSUMES, "%s", *fact);
+}
+
 void add_can_members(struct can_parts *c)
 {
 	add_already_down(c);
 	add_behind(c);
 	if (c->answer->is_unsettled)
 		add_unsettled(c);
+	add_unconfirmed(c);
 }

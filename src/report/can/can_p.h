@@ -30,8 +30,18 @@ void set_can_headline(struct can_parts *c, const struct outcome_table *t);
 void add_can_members(struct can_parts *c);
 /* Returns whether the step takes a member that serves nothing, but isn't known to be down. */
 bool takes_unsure_member(const struct can_parts *c);
-/* Returns how much a member lacks, such as "11 MB", or NULL. */
-const char *lag_of_member(const struct can_parts *c, domain_id machine);
+/* Returns what exports show about a machine, which can be nothing. */
+struct seen_member seen_member_at(const struct can_parts *c, domain_id machine);
+void list_unasked_members(const struct can_parts *c, place_list *ret);
+
+/* ---- can_commands.c ---- */
+
+/* Returns a command with the address and the options of the cluster that was asked, if any was. */
+const char *aimed_command(const struct can_parts *c, const char *command);
+/* Returns the whole command for a handover in that cluster, or NULL. */
+const char *aimed_handover(const struct can_parts *c, const struct leader_handover *h);
+/* Aims the commands of all lines. */
+void aim_can_commands(struct can_parts *c);
 
 /* ---- can_objections.c: for a no ---- */
 

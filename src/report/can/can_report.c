@@ -91,6 +91,7 @@ static void can_parts_begin(struct can_parts *c, const struct can_report *r)
 	add_table(c, &t);
 	set_can_headline(c, &t);
 	add_lines(c, &t);
+	aim_can_commands(c);
 }
 
 static void can_parts_release(struct can_parts *c)

@@ -1,0 +1,26 @@
+/* live_outputs - what an import knows besides the exports if the cluster has just been asked */
+#ifndef EXPORTS_LIVE_OUTPUTS_H
+#define EXPORTS_LIVE_OUTPUTS_H
+
+#include <stddef.h>
+
+struct inventory;
+
+/* The output of a command under `ask` of a kind. */
+struct live_answer {
+	const char *server; /* as the user named it, or NULL */
+	const char *text;   /* NULL if the server didn't answer */
+};
+
+struct live_outputs {
+	const char *kind; /* of the answers; NULL for a command that the user wrote */
+	const struct live_answer *answers;
+	size_t nanswers;
+	/* the finished import of the same commands, a moment earlier; or NULL */
+	const struct inventory *first_sample;
+	/* hosts that the question names: each is a machine, even if no output has it */
+	const char *const *hosts;
+	size_t nhosts;
+};
+
+#endif

@@ -1,0 +1,54 @@
+/*
+ * member_reports - what outputs say about a single member: that it has answered for itself, and
+ * where it is in the log.
+ *
+ * Readers only report this. inventory/own_answers.c decides who is up, and inventory/positions.c
+ * who has caught up, with the same rules for all kinds.
+ */
+#ifndef EXPORTS_MEMBER_REPORTS_P_H
+#define EXPORTS_MEMBER_REPORTS_P_H
+
+#include "exports/reader_p.h"
+
+enum member_state {
+	REPORT_READY,
+	REPORT_SYNCING, /* it runs, but it joins, copies data, or has lost its primary */
+	REPORT_DOWN,    /* only its manager answers */
+	REPORT_SILENT,  /* it was asked in vain */
+};
+
+/* In the `unit` of the kind. */
+struct log_position {
+	bool is_known;
+	uint64_t applied;
+	uint64_t end;        /* of what it has received or knows to be committed; can be 0 */
+	bool has_own_origin; /* members count from different points, so only their progress compares */
+	/* positions that one command printed have the same `sample`, and later ones a higher `time` */
+	uint32_t sample;
+	int64_t time;
+};
+
+struct member_report {
+	uint32_t machine;   /* NOTHING: the member with `name`, or else the one at `server` */
+	struct slice name;  /* or an ID or an address */
+	struct slice shard; /* empty if the member has only one log */
+	bool is_own;        /* the member itself said this, not another one */
+	bool is_delayed;    /* on purpose, so its position doesn't matter */
+	enum member_state state;
+	struct log_position position;
+	uint64_t lag;       /* if the output states one instead of a position */
+
+	const struct kind *kind; /* set by inv_report_member(), as is `server` if the file names it */
+	const char *server;      /* the address that was asked, or NULL */
+};
+
+void inv_report_member(struct reader *r, struct member_report report);
+/*
+ * Reads a position of the reader's output. `applied` can be empty if there is only `end`. Each is a
+ * number, "0x2000001a", an LSN such as "16/B374D848", or a GTID set such as "UUID:1-5:7".
+ */
+struct log_position read_position(const struct reader *r, struct slice applied, struct slice end);
+/* Reads what a server said about itself, with the keys under `member` of the kind. */
+void read_member_answer(struct reader *r, const char *server, struct slice text);
+
+#endif
