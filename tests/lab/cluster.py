@@ -65,6 +65,10 @@ class Cluster:
     words: dict[str, str] = {}  # what replaces words in capitals, except for HOST
     others: list[str] = []      # words in printed commands that are for other clusters than this one
     notices = 0.0               # seconds after which the tools themselves show a failure
+    # For rolling.py.
+    log_ports: list[int] = []   # over which members copy data; without them, it can't be restarted
+    is_asynchronous = False     # whether a leader that fails loses acknowledged writes
+    accepted_pause = 0.0        # seconds that the script must accept, if a leader can't hand over
 
     def __init__(self, placement: Placement) -> None:
         self.placement = placement
@@ -194,6 +198,19 @@ class Cluster:
         """The names that the tools have for a member, without ports."""
         return {member, self.address(member)}
 
+    # ---- for rolling restarts ----
+
+    def leads(self, member: str) -> bool:
+        return member in map(self.leader_of, self.placement.roles)
+
+    def positions(self, member: str) -> dict[str, int]:
+        """How much of each of its logs a member has applied. Fails unless it leads or follows."""
+        raise NotImplementedError
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        """Writes log entries of 'size' bytes through a member, which leads if any does."""
+        raise NotImplementedError
+
     # ---- for subclasses ----
 
     def on(self) -> list[str]:
@@ -226,6 +243,11 @@ class Cluster:
         disk = self.machines[member].disk
         shutil.rmtree(disk)
         self.machines[member].make_disk()
+
+
+def ballast(size: int) -> str:
+    """A text that fast compression can't shorten."""
+    return os.urandom(size // 2).hex()
 
 
 def retry(call: Callable[[], Found], seconds: float, what: str) -> Found:

@@ -6,7 +6,7 @@
     lab.py [--random COUNT] [--seed SEED] forecast FILE...
     lab.py [--yes] unseen [SYSTEM...]
     lab.py [--yes] [--current] [--save] connect [SYSTEM...]
-    lab.py [--yes] [--current] [--rounds COUNT] [--seed SEED] restart [etcd | patroni]
+    lab.py [--yes] [--current] [--rounds COUNT] [--seed SEED] [--hosts addresses] restart [SYSTEM...]
     lab.py [--yes] [--save] play kubernetes [CASE...]
 
 docs/dev/lab.md describes it. With --current, the `version` in scenario files is ignored.
@@ -209,24 +209,30 @@ def read_all(options: argparse.Namespace) -> None:
     sys.exit('\n'.join(wrong) or 0)
 
 
+def restart(cluster: type[Cluster], seed: int, options: argparse.Namespace) -> bool:
+    """Runs the rolling restart of the manual. Returns whether it ended without an outage or a lost write."""
+    logs = f'{LOGS}/restart/{cluster.export}-{seed}'
+    placement = open_placement(f'{HERE}/scenarios/{cluster.example}')
+    [said, *_] = run_apart('rolling.py', logs, placement.path, str(options.rounds), str(seed), options.hosts)
+    counts = ', '.join(f'{key.replace("_", " ")}: {value}' for key, value in said.items())
+    print(f'{cluster.export} {packages.version(cluster.package)}, seed {seed}: {counts}; see {os.path.relpath(logs)}/play.log', flush=True)
+    return 'failed' not in said and said['outages'] == 0 and said['lost_writes'] == 0
+
+
 def restart_all(options: argparse.Namespace) -> None:
-    """Runs the rolling restart of the manual. An outage after a yes fails the run."""
-    names = options.system[1:] or ['etcd', 'patroni']
-    if set(names) - {'etcd', 'patroni'}:
-        sys.exit('The lab restarts only etcd and patroni.')
-    clusters = find(names).values()
+    names = options.system[1:]
+    for name in names:
+        if not any(cluster.export and cluster.log_ports for cluster in find([name]).values()):
+            sys.exit(f'The lab can\'t restart {name}. docs/dev/lab.md lists those that it can.')
+    clusters = [cluster for cluster in find(names).values() if cluster.export and cluster.log_ports]
     packages.install(clusters, options.yes)
+    if not shutil.which('jq'):
+        sys.exit('The script needs jq: run .ci/setup lab')
     end_at_once()
     seed = options.seed if options.seed is not None else random.randrange(10**6)
-    is_wrong = False
-    for cluster in clusters:
-        logs = f'{LOGS}/restart/{cluster.export}'
-        placement = open_placement(f'{HERE}/scenarios/{cluster.example}')
-        [said, *_] = run_apart('rolling.py', logs, placement.path, str(options.rounds), str(seed))
-        counts = ', '.join(f'{key.replace("_", " ")}: {value}' for key, value in said.items())
-        print(f'{cluster.product} {packages.version(cluster.package)}, seed {seed}: {counts}; see {os.path.relpath(logs)}/play.log')
-        is_wrong |= 'failed' in said or said['outages'] > 0
-    sys.exit(is_wrong)
+    with ThreadPoolExecutor(options.parallel or 2 * len(os.sched_getaffinity(0))) as pool:
+        passed = list(pool.map(lambda cluster: restart(cluster, seed, options), clusters))
+    sys.exit(not all(passed))
 
 
 def kubernetes_lab(options: argparse.Namespace) -> kubernetes.Lab:
@@ -380,6 +386,7 @@ def main() -> None:
     parser.add_argument('--save', action='store_true', help='save the result for `faultline systems`')
     parser.add_argument('--random', type=int, default=2, metavar='COUNT', help='random scenarios for each file (default: 2)')
     parser.add_argument('--rounds', type=int, default=3, metavar='COUNT', help='rolling restarts of each cluster (default: 3)')
+    parser.add_argument('--hosts', choices=['names', 'addresses'], default='names', help='what a rolling restart calls the machines (default: names)')
     parser.add_argument('--parallel', type=int, metavar='COUNT', help='clusters at once (default: what two processors can run)')
     parser.add_argument('--seed', type=int, help='repeats random scenarios')
     parser.add_argument('--current', action='store_true', help='play current versions instead of those in Debian, where the lab has both')

@@ -3,6 +3,7 @@
 Everything here runs in the private network, process and mount namespaces of one played scenario, so nothing outside can
 be reached, and everything ends with the first process.
 """
+import contextlib
 import os
 import signal
 import subprocess
@@ -53,6 +54,7 @@ class Machine:
         self.log = f'{logs}/{name}.log'
         self.started: list[subprocess.Popen[bytes]] = []
         self.is_on = True
+        self.is_frozen = False
         self.cuts: set[str] = set()     # machines that this one doesn't hear, or hardly
         self.throttled: set[str] = set()   # addresses of those with a slow link
         self.make_disk()
@@ -116,6 +118,25 @@ class Machine:
     def turn_on(self) -> None:
         run('ip', 'link', 'set', self.name, 'up')
         self.is_on = True
+
+    def freeze(self, on: bool = True) -> None:
+        """Stops all programs, while the kernel still accepts connections."""
+        self.is_frozen = on
+        for pid in self.processes():
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGSTOP if on else signal.SIGCONT)
+
+    def limit_input(self, ports: list[int], rate: str) -> None:
+        """Slows what other members send from or to these ports. Clients and operators have higher addresses."""
+        device = f'dev {self.name}'
+        for words in (f'qdisc add {device} root handle 1: htb default 1', f'class add {device} parent 1: classid 1:1 htb rate 10gbit',
+                      f'class add {device} parent 1: classid 1:2 htb rate {rate}',
+                      *(f'filter add {device} parent 1: protocol ip u32 match ip src 10.0.0.0/25 match ip {end} {port} 0xffff flowid 1:2'
+                        for port in ports for end in ('sport', 'dport'))):
+            run('tc', *words.split())
+
+    def lift_limit(self) -> None:
+        run('tc', 'qdisc', 'del', 'dev', self.name, 'root')
 
     def ask_to_end(self, seconds: float = 60) -> None:
         """Asks the started programs to end, the last one first, and waits for them."""

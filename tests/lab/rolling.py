@@ -6,49 +6,80 @@ import json
 import os
 import random
 import re
+import shlex
+import shutil
+import statistics
 import subprocess
 import sys
 import threading
 import time
 import traceback
-import urllib.request
-from dataclasses import asdict, dataclass
-from typing import Any
+from dataclasses import asdict, dataclass, field
 
 import play
-from clients import Clients
+import sabotage
+import systems
+from clients import Clients, Write
 from cluster import must, retry
 from connect import Operator
-from network import run
 from placement import Placement
-from systems.etcd import Etcd
-from systems.patroni import Patroni
+from truth import Truth, log
 
 PAGE = f'{os.path.dirname(os.path.abspath(__file__))}/../../docs/maintenance.md'
-OUTAGE = 10.0       # seconds without an acknowledged write
-DOWNTIME = 12.0     # seconds for which a reboot keeps a machine off: longer than OUTAGE, so that one would show
-FAULT = 15.0        # seconds for which a member stays dead or slow
-ASKING = 10.0       # seconds before a no in which its exports were made, if a dead member lets tools time out
-ROUND = 600.0       # seconds after which the lab gives up on the script
+OUTAGE = 10.0       # seconds without an acknowledged write, unless the script accepts a longer pause
+ASKING = 10.0       # seconds before a no of --wait in which the cluster was read, unless questions take longer
+UNSENT = 1.0        # seconds of writes that an asynchronous leader may take with it
+STUCK = 240.0       # seconds without a reboot after which the lab gives up
 SSH = """#!/bin/sh
 case $2 in
 cat) cat "$HOME/boot-$1" 2>/dev/null || exit 255 ;;
 *) touch "$HOME/reboot-$1" ;;
 esac
 """
+# Shows each question, and the answers that the script keeps to itself.
+FAULTLINE = """#!/bin/sh
+echo "question: $*" >&2
+answer=$({program} "$@")
+status=$?
+printf '%s\\n' "$answer"
+case $answer in '{{'*) printf 'json: %s\\n' "$(printf %s "$answer" | tr -d '\\n')" >&2 ;; esac
+echo "status: $status" >&2
+exit $status
+"""
+# Keeps what a tool prints, as evidence for a wrong answer.
+TOOL = """#!/bin/bash
+set -o pipefail
+printf -v file '%s/%(%H%M%S)T-%s' {directory} -1 $$
+echo "$ ${{0##*/}} $*" > "$file"
+{program} "$@" | tee -a "$file"
+"""
+TOOLS = 'consul', 'curl', 'etcdctl', 'mariadb', 'redis-cli', 'zkCli.sh'     # besides those of 'install_tools'
 
 
 @dataclass
 class Counts:
     yes: int = 0                # followed by a reboot
-    outages: int = 0            # of these
     early_yes: int = 0          # a member was still down or behind
+    outages: int = 0            # after a yes or a handover
+    lost_writes: int | None = None
+    lost_to_faults: int = 0     # with an asynchronous leader that the lab killed or froze
     longest_pause: float = 0.0
-    kills: int = 0
-    slowdowns: int = 0
+    handovers: int = 0          # noes that only asked for one
     right_no: int = 0           # a member was down or behind while it was asked
     needless_no: int = 0
-    lost_writes: int | None = None
+    seconds_to_yes: float | None = None     # the median, in a settled cluster
+    faults: dict[str, int] = field(default_factory=lambda: dict.fromkeys(sabotage.KINDS, 0))
+
+
+@dataclass
+class Excuse:
+    """A time in which a fault loses writes of a shard, whatever the script does."""
+    shard: str
+    began: float
+    ended: float = float('inf')
+
+    def covers(self, shard: str, write: Write) -> bool:
+        return shard == self.shard and self.began - UNSENT <= write.acknowledged <= self.ended
 
 
 def script_of_page() -> str:
@@ -57,180 +88,212 @@ def script_of_page() -> str:
     return str(script)
 
 
-def get(url: str) -> Any:
-    with urllib.request.urlopen(url, timeout=2) as answer:
-        return json.load(answer)
+def install_script(operator: Operator, logs: str) -> dict[str, str]:
+    """Puts the script and what it calls into the operator's PATH, and returns that environment."""
+    environment, home = operator.environment(), operator.machine.disk
+    os.mkdir(f'{home}/first')
+    os.mkdir(f'{logs}/outputs')
+    texts = {name: TOOL.format(program=shlex.quote(path), directory=shlex.quote(f'{logs}/outputs'))
+             for name in [*TOOLS, *os.listdir(f'{home}/bin')] if (path := shutil.which(name, path=environment['PATH']))}
+    texts |= {'ssh': SSH, 'faultline': FAULTLINE.format(program=shlex.quote(operator.program)), 'rolling-restart': script_of_page()}
+    for name, text in texts.items():
+        with open(f'{home}/first/{name}', 'w') as file:
+            file.write(text)
+        os.chmod(f'{home}/first/{name}', 0o755)
+    pause = operator.cluster.accepted_pause
+    return {**os.environ, **environment, 'PATH': f'{home}/first:{environment["PATH"]}', 'PAUSE': f'{pause:g}s' if pause else ''}
 
 
 class Restart:
-    def __init__(self, placement: Placement, logs: str, seed: str) -> None:
-        cluster = play.begin(placement, logs, is_read=True).cluster
-        assert isinstance(cluster, (Etcd, Patroni))
-        self.cluster, self.etcd = cluster, cluster.etcd if isinstance(cluster, Patroni) else cluster
-        self.members = list(cluster.machines)
+    def __init__(self, placement: Placement, logs: str, seed: str, by_address: bool, counts: Counts) -> None:
+        self.cluster = cluster = play.begin(placement, logs, is_read=True).cluster
+        self.hosts = {member: cluster.address(member) if by_address else member for member in cluster.machines}
         self.operator = Operator(cluster, logs)
         self.home = self.operator.machine.disk
-        self.clients = Clients(cluster, 'db')
-        self.random, self.counts = random.Random(seed), Counts()
-        self.cure: threading.Timer | None = None
-        self.last_unsettled = 0.0
-        for path, text in (f'{self.home}/bin/ssh', SSH), (f'{self.home}/rolling-restart', script_of_page()):
-            with open(path, 'w') as file:
-                file.write(text)
-            os.chmod(path, 0o755)
-        for member in self.members:
+        self.environment = install_script(self.operator, logs)
+        self.clients = [Clients(cluster, shard) for shard in placement.roles if systems.is_played(placement, shard)]
+        self.truth = Truth(cluster)
+        self.random, self.counts = random.Random(f'{seed} {cluster.export}'), counts
+        self.deck: list[str] = []       # the faults before the next steps
+        self.fault: sabotage.Sabotage | None = None
+        self.excuses: list[Excuse] = []
+        self.handover: float | None = None      # when the first one of this step began
+        self.times_to_yes: list[float] = []
+        for member in self.hosts:
             self.announce_boot(member)
-        threading.Thread(target=self.follow_truth, daemon=True).start()
 
-    # ---- what is true ----
-
-    def check_settled(self) -> None:
-        """Asks each member itself, without the program, but with the limits for a lag that the manual states."""
-        must(all(machine.is_on for machine in self.cluster.machines.values()))
-        statuses = [self.etcd.post(self.etcd.connect(member, ''), 'maintenance/status', {}) for member in self.members]
-        indexes = [int(status['raftIndex']) for status in statuses]
-        must(max(indexes) - min(indexes) <= 250 and all(status.get('leader') for status in statuses))
-        if isinstance(self.cluster, Patroni):
-            states = [get(f'http://{member}:8008/patroni') for member in self.members]
-            [primary] = [state for state in states if 'replication' in state]
-            must(all(state['state'] == 'running' for state in states) and len(primary['replication']) == len(states) - 1)
-            must(all(primary['xlog']['location'] - state['xlog']['received_location'] <= 1 << 20
-                     for state in states if state is not primary))
-
-    def is_settled(self) -> bool:
-        try:
-            self.check_settled()
-        except Exception:
-            return False
-        return True
-
-    def follow_truth(self) -> None:
-        while True:
-            if not self.is_settled():
-                self.last_unsettled = time.monotonic()
-            time.sleep(0.5)
+    def wait_until_settled(self) -> None:
+        began = time.monotonic()
+        retry(lambda: must(self.truth.last_settled > max(began, self.truth.last_unsettled + 2)), STUCK, 'the cluster did not settle')
 
     # ---- faults ----
 
-    def start(self, member: str) -> None:
-        self.cluster.machines[member].turn_on()
-        self.cluster.start(member)
-
-    def kill(self, member: str) -> None:
-        self.cluster.machines[member].turn_off()
-        self.counts.kills += 1
-        self.cure = threading.Timer(FAULT, self.start, [member])
-
-    def slow_down(self, member: str, leader: str) -> None:
-        """The member receives the log at 2 Mbit/s, while 12 MB are written."""
-        port = 5432 if isinstance(self.cluster, Patroni) else 2380
-        for words in (f'qdisc add dev {member} root handle 1: htb default 1', f'class add dev {member} parent 1: classid 1:1 htb rate 10gbit',
-                      f'class add dev {member} parent 1: classid 1:2 htb rate 2mbit',
-                      *(f'filter add dev {member} parent 1: protocol ip u32 match ip {end} {port} 0xffff flowid 1:2' for end in ('sport', 'dport'))):
-            run('tc', *words.split())
-        if isinstance(self.cluster, Patroni):
-            self.cluster.machines[leader].run('psql', '-h', leader, '-U', 'postgres', '-c', "CREATE TABLE IF NOT EXISTS big (t text); "
-                                              "INSERT INTO big SELECT repeat('x', 500) FROM generate_series(1, 22000)")
-        else:
-            connection = self.etcd.connect(leader, '')
-            for _ in range(2000):
-                self.etcd.post(connection, 'kv/put', {'key': 'Ymln', 'value': 'QUFB' * 2000})
-        self.counts.slowdowns += 1
-        self.cure = threading.Timer(FAULT, run, ['tc', 'qdisc', 'del', 'dev', member, 'root'])
-
-    def disturb(self) -> None:
-        """Before two of three steps, kills or slows a member. The others begin while the last machine still starts."""
-        fault = self.random.choice(['none', 'kill', 'slow'])
-        if fault == 'none':
+    def disturb(self, next_member: str) -> None:
+        """Harms a member that the next step relies on. A step without a fault begins while the last machine still starts."""
+        if not self.deck:
+            self.deck = [*sabotage.KINDS, 'none']
+            self.random.shuffle(self.deck)
+        kind = self.deck.pop()
+        if kind == 'none':
             return
-        retry(self.check_settled, 120, 'the cluster did not settle')
-        leader = self.cluster.leader() or ''
-        member = self.random.choice([member for member in self.members if fault == 'kill' or member != leader])
-        print(f'lab: {fault} {member}; {leader} leads', file=sys.stderr)
-        if fault == 'kill':
-            self.kill(member)
-        else:
-            self.slow_down(member, leader)
-        assert self.cure
-        self.cure.start()
+        self.wait_until_settled()
+        roles = self.cluster.placement.roles
+        shard = next(clients.shard for clients in self.clients if next_member in roles[clients.shard])
+        leaders = list(filter(self.cluster.leads, roles[shard]))
+        spared = [next_member, *(leaders if kind in sabotage.OF_FOLLOWERS else [])]
+        member = self.random.choice([member for member in roles[shard] if member not in spared] or [next_member])
+        log(f'lab: {kind} {member}; leaders: {leaders}; {next_member} is next')
+        self.counts.faults[kind] += 1
+        self.fault = sabotage.Sabotage(self.cluster, shard, kind, member)
+        self.fault.begin()
+        if member in leaders and self.cluster.is_asynchronous:
+            self.excuses.append(Excuse(shard, time.monotonic()))
 
-    # ---- the script ----
+    def cure(self) -> None:
+        if self.fault:
+            log(f'lab: cure {self.fault.member}')
+            self.fault.cure()
+        self.fault = None
+
+    def end_excuses(self) -> None:
+        """Once the script acts, each lost write counts against it."""
+        for excuse in self.excuses:
+            excuse.ended = min(excuse.ended, time.monotonic())
+
+    # ---- reboots ----
 
     def announce_boot(self, member: str) -> None:
         with open(f'{self.home}/booting', 'w') as file:
             file.write(f'{time.monotonic()}\n')
-        os.rename(f'{self.home}/booting', f'{self.home}/boot-{member}')
+        os.rename(f'{self.home}/booting', f'{self.home}/boot-{self.hosts[member]}')
 
     def reboot(self, member: str) -> None:
-        """Also measures what the clients see from the yes on."""
-        began = time.monotonic()
-        os.remove(f'{self.home}/reboot-{member}')
-        os.remove(f'{self.home}/boot-{member}')
-        if not self.is_settled():
+        """Keeps a machine off for so long that an outage would show. A fault lasts at least as long."""
+        began, self.handover = self.handover or time.monotonic(), None
+        outage = self.cluster.accepted_pause or OUTAGE
+        os.remove(f'{self.home}/reboot-{self.hosts[member]}')
+        os.remove(f'{self.home}/boot-{self.hosts[member]}')
+        self.end_excuses()
+        self.counts.yes += 1
+        if trouble := self.truth.look()[0]:
             self.counts.early_yes += 1
-            print('lab: that yes was early', file=sys.stderr)
+            log(f'lab: EARLY yes: {trouble}')
         self.cluster.stop(member)
         self.cluster.machines[member].turn_off()
-        time.sleep(DOWNTIME)
-        pause = self.clients.pause(began)
-        print(f'lab: rebooted {member}; writes paused for {pause:.1f} s', file=sys.stderr)
-        self.counts.yes += 1
-        self.counts.outages += pause >= OUTAGE
+        time.sleep(outage + 2)
+        pause = max(clients.pause(began) for clients in self.clients)
+        log(f'lab: rebooted {member}; writes paused for {pause:.1f} s' + ': OUTAGE' * (pause >= outage))
+        self.counts.outages += pause >= outage
         self.counts.longest_pause = round(max(self.counts.longest_pause, pause), 1)
-        if self.cure:
-            self.cure.join()
-        self.start(member)
-        self.disturb()
-        self.announce_boot(member)
+        self.cure()
+        self.cluster.machines[member].turn_on()
+        self.cluster.start(member)
 
-    def count_noes(self, script: 'subprocess.Popen[str]') -> None:
-        """--wait prints a no when it differs from the one before."""
+    # ---- answers ----
+
+    def count_no(self, asked: float) -> None:
+        if not self.truth.is_settled_since(asked) or self.truth.look()[0]:
+            self.counts.right_no += 1
+        else:
+            self.counts.needless_no += 1
+            log('lab: NEEDLESS no')
+
+    def count_yes(self, asked: float) -> None:
+        if self.truth.is_settled_since(asked):
+            self.times_to_yes.append(time.monotonic() - asked)
+            self.counts.seconds_to_yes = round(statistics.median(self.times_to_yes), 1)
+
+    def count_handover(self) -> None:
+        self.counts.handovers += 1
+        self.handover = self.handover or time.monotonic()
+        self.end_excuses()
+
+    def follow_answers(self, script: 'subprocess.Popen[str]') -> None:
+        """--wait only prints a no that differs from the one before."""
         assert script.stdout
+        asked, hands_over = 0.0, False
         for line in script.stdout:
-            print(line, end='', file=sys.stderr)
-            if not line.startswith('no:'):
-                continue
-            if self.last_unsettled > time.monotonic() - ASKING:
-                self.counts.right_no += 1
-            else:
-                self.counts.needless_no += 1
-                print('lab: that no was needless', file=sys.stderr)
+            log(line.rstrip())
+            label, _, text = line.rstrip().partition(': ')
+            if label == 'question':
+                asked, hands_over = time.monotonic(), False
+            elif label == 'json':
+                answer = json.loads(text)
+                hands_over = answer.get('settled') and any(first['do'] == 'hand-over' for first in answer['first'])
+            elif label == 'no':
+                self.count_no(max(asked, time.monotonic() - max([ASKING, *self.times_to_yes])))
+            elif label == 'status' and text == '0':
+                self.count_yes(asked)
+            elif label == 'status' and hands_over:
+                self.count_handover()
+            elif label == 'status':
+                self.count_no(asked)
+
+    # ---- the script ----
 
     def run_script(self) -> None:
-        order = self.random.sample(self.members, len(self.members))
-        script = subprocess.Popen(self.operator.machine.command('./rolling-restart', self.cluster.export, *order), cwd=self.home,
-                                  env={**os.environ, **self.operator.environment()}, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+        waiting = self.random.sample(list(self.hosts), len(self.hosts))
+        words = [*(self.hosts[member] for member in waiting), *(f'{word}={value}' for word, value in self.cluster.words.items())]
+        self.disturb(waiting[0])
+        script = subprocess.Popen(self.operator.machine.command('rolling-restart', self.cluster.export, *words), cwd=self.home,
+                                  env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                   stderr=subprocess.STDOUT, text=True)
-        threading.Thread(target=self.count_noes, args=(script,), daemon=True).start()
-        end = time.monotonic() + ROUND
-        while script.poll() is None and time.monotonic() < end:
-            for member in self.members:
-                if os.path.exists(f'{self.home}/reboot-{member}'):
-                    self.reboot(member)
+        reader = threading.Thread(target=self.follow_answers, args=(script,), daemon=True)
+        reader.start()
+        end = time.monotonic() + STUCK
+        while script.poll() is None:
+            if time.monotonic() > end:
+                raise TimeoutError('the script is stuck')
+            if self.fault and time.monotonic() > self.fault.end:
+                self.cure()
+            if waiting and os.path.exists(f'{self.home}/reboot-{self.hosts[waiting[0]]}'):
+                member = waiting.pop(0)
+                self.reboot(member)
+                if waiting:
+                    self.disturb(waiting[0])
+                self.announce_boot(member)
+                end = time.monotonic() + STUCK
             time.sleep(0.05)
-        if script.poll() != 0:
-            raise RuntimeError(f'the script has not ended well: status {script.poll()}')
+        reader.join(10)
+        if script.returncode or waiting:
+            raise RuntimeError(f'the script has ended with status {script.returncode}, and {len(waiting)} machines to go')
 
     def count_lost_writes(self) -> None:
-        acknowledged = {write.key for write in self.clients.acknowledged(0)}
-        found = self.clients.read(acknowledged, 10)[0]
-        self.counts.lost_writes = None if found is None else len(acknowledged - found)
+        """Leaves the count unknown if a shard can't be read."""
+        unexcused = 0
+        for clients in self.clients:
+            writes = clients.acknowledged(0)
+            found = clients.read({write.key for write in writes}, 10)[0]
+            if found is None:
+                return
+            for write in writes:
+                if write.key in found:
+                    continue
+                if any(excuse.covers(clients.shard, write) for excuse in self.excuses):
+                    self.counts.lost_to_faults += 1
+                else:
+                    unexcused += 1
+                    log(f'lab: LOST {write.key}, acknowledged {time.monotonic() - write.acknowledged:.1f} s ago')
+        self.counts.lost_writes = unexcused
 
-
-def restart(placement: Placement, rounds: int, seed: str, logs: str) -> Counts:
-    lab = Restart(placement, logs, seed)
-    retry(lab.check_settled, 120, 'the new cluster did not settle')
-    for _ in range(rounds):
-        lab.run_script()
-    lab.count_lost_writes()
-    return lab.counts
+    def run(self, rounds: int) -> None:
+        """Adds rounds until each kind of fault has occurred."""
+        self.wait_until_settled()
+        try:
+            while rounds > 0 or not all(self.counts.faults.values()):
+                self.run_script()
+                rounds -= 1
+        finally:
+            self.count_lost_writes()
 
 
 if __name__ == '__main__':
-    program, path, rounds, seed, logs = sys.argv[1:]
+    program, path, rounds, seed, hosts, logs = sys.argv[1:]
+    counts, failure = Counts(), {}
     try:
-        print(json.dumps(asdict(restart(Placement(program, path), int(rounds), seed, logs))), flush=True)
+        Restart(Placement(program, path), logs, seed, hosts == 'addresses', counts).run(int(rounds))
     except Exception as error:
         traceback.print_exc()
-        print(json.dumps({'failed': repr(error)}), flush=True)
-        sys.exit(1)
+        failure = {'failed': repr(error)}
+    print(json.dumps({**asdict(counts), **failure}), flush=True)
+    os._exit(bool(failure))     # clients still run

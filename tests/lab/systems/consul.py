@@ -1,9 +1,13 @@
 """Consul: servers without clients, in one datacenter or in several that are federated."""
+import os
 import shutil
 from typing import Any
 
+import packages
 from autopilot import AutopilotCluster
-from cluster import must
+from cluster import ballast, must
+
+ALIVE = 1       # the status of a member in the gossip
 
 
 class Consul(AutopilotCluster):
@@ -18,6 +22,8 @@ class Consul(AutopilotCluster):
     settling = 45.0             # gossip needs about 10 s, and the autopilot looks every 10 s
     export = 'consul'
     example = 'consul-3.yaml'
+    log_ports = [8300]
+    accepted_pause = 20.0       # `transfer-leader` came with 1.15
     others = ['nomad', 'vault']
     notices = 10.0
 
@@ -49,6 +55,16 @@ class Consul(AutopilotCluster):
     def accept(self, shard: str) -> None:
         self.recover_peers('data', 8300)
 
+    def positions(self, member: str) -> dict[str, int]:
+        raft = self.ask(member, 'GET', 'agent/self')['Stats']['raft']
+        must(raft['state'] in ('Leader', 'Follower') and raft['last_contact'] != 'never')
+        must(all(other['Status'] == ALIVE for other in self.ask(member, 'GET', 'agent/members')))
+        return {'raft': int(raft['applied_index'])}
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        for number in range(count):
+            self.ask(member, 'PUT', f'kv/ballast/{number}', ballast(size), timeout=60)
+
     def sign(self) -> str:
         """Whether a server has deposed a leader with its term, which pre-votes would prevent."""
         for machine in self.machines.values():
@@ -57,8 +73,14 @@ class Consul(AutopilotCluster):
                     return 'deposed'
         return ''
 
+    def contacts(self) -> list[str]:
+        return list(self.machines)
+
+    def variables(self) -> dict[str, str]:
+        return {'CONSUL_HTTP_ADDR': f'{self.on()[0]}:{self.port}'}
+
     def install_tools(self, directory: str) -> None:
-        super().install_tools(directory)
+        os.symlink(f'{packages.CONDA}/bin/consul', f'{directory}/consul')
         self.run_on_a_member(directory, shutil.which('curl') or 'curl')
 
 

@@ -6,7 +6,7 @@ import re
 import urllib.request
 from typing import Any
 
-from cluster import Cluster, must, retry
+from cluster import Cluster, ballast, must, retry
 
 
 def encode(text: str) -> str:
@@ -23,6 +23,7 @@ class Etcd(Cluster):
     hold = 7.0                  # the others notice after 5 s that a member is silent, and accept new members until then
     export = 'etcd'
     example = 'etcd-3.yaml'
+    log_ports = [2380]
 
     def start_all(self) -> None:
         roles = next(iter(self.placement.roles.values()))
@@ -87,6 +88,18 @@ class Etcd(Cluster):
 
     def variables(self) -> dict[str, str]:
         return {'ETCDCTL_API': '3', 'ETCDCTL_ENDPOINTS': ','.join(f'{member}:2379' for member in self.machines)}
+
+    # ---- rolling restarts ----
+
+    def positions(self, member: str) -> dict[str, int]:
+        status = self.post(self.connect(member, ''), 'maintenance/status', {})
+        must(status.get('leader'))
+        return {'raft': int(status['raftAppliedIndex'])}
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        connection = http.client.HTTPConnection(self.address(member), 2379, timeout=60)
+        for _ in range(count):
+            self.post(connection, 'kv/put', {'key': encode('ballast'), 'value': encode(ballast(size))})
 
     # ---- changes of the members ----
 

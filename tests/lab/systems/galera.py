@@ -5,7 +5,7 @@ import os
 import subprocess
 
 import packages
-from cluster import must, retry
+from cluster import ballast, must, retry
 from mysql_clients import MysqlClients
 from network import DISK
 
@@ -60,6 +60,7 @@ class Galera(MysqlClients):
     parallel = 6
     export = 'galera'
     example = 'galera-3.yaml'
+    log_ports = [4444, 4567, 4568]
     others = ['pxc_cluster_view', 'mysqlsh']
     longest = 30.0
     starting = 20.0
@@ -148,6 +149,19 @@ class Galera(MysqlClients):
 
     def clients(self, shard: str) -> list[str]:
         return self.servers
+
+    # ---- rolling restarts ----
+
+    def positions(self, member: str) -> dict[str, int]:
+        status = dict(self.ask(member, "SHOW STATUS LIKE 'wsrep%'"))
+        must(status['wsrep_cluster_status'] == 'Primary' and status['wsrep_local_state_comment'] == 'Synced')
+        return {'writesets': int(status['wsrep_last_committed'])}
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        connection = self.open(member, 60)
+        self.query(connection, 'CREATE TABLE IF NOT EXISTS lab.ballast (k SERIAL PRIMARY KEY, v LONGTEXT)')
+        for _ in range(count):
+            self.query(connection, f"INSERT INTO lab.ballast (v) VALUES ('{ballast(size)}')")
 
     # ---- changes ----
 

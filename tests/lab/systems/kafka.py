@@ -1,18 +1,20 @@
 """Kafka with KRaft: each member is a broker, a controller, or both, as the placement says."""
 import base64
+import glob
 import json
 import os
 import queue
 import re
 import shlex
 import shutil
+import socket
 import threading
 import time
 import uuid
 from typing import Any
 
 import packages
-from cluster import Cluster, Later, must, retry
+from cluster import Cluster, Later, ballast, must, retry
 
 kafka = Later('confluent_kafka')
 admin = Later('confluent_kafka.admin')
@@ -54,6 +56,7 @@ class Kafka(Cluster):
     parallel = 2
     export = 'kafka'
     example = 'kafka-3.yaml'
+    log_ports = [9092]
     notices = 10.0              # the session of a broker
     others = ['racks.csv', 'kcat', 'kafka-reassign-partitions.sh']
     memory = 1.5
@@ -108,6 +111,7 @@ class Kafka(Cluster):
         for name, tool in {'kafka-topics.sh': 'org.apache.kafka.tools.TopicCommand',
                            'kafka-broker-api-versions.sh': 'org.apache.kafka.tools.BrokerApiVersionsCommand',
                            'kafka-configs.sh': 'org.apache.kafka.tools.ConfigCommand',
+                           'kafka-log-dirs.sh': 'org.apache.kafka.tools.LogDirsCommand',
                            'kafka-cluster.sh': 'org.apache.kafka.tools.ClusterTool',
                            'kafka-metadata-quorum.sh': 'org.apache.kafka.tools.MetadataQuorumCommand'}.items():
             java, *rest = self.java(tool)
@@ -310,6 +314,22 @@ class Kafka(Cluster):
                     file.write(self.tool(member, *words))
                 except Exception as error:
                     file.write(f'{error!r}\n')
+
+    # ---- rolling restarts ----
+
+    def positions(self, member: str) -> dict[str, int]:
+        """The bytes of each partition on the member's disk."""
+        socket.create_connection((self.address(member), 9092), self.timeout).close()
+        data = f'{self.machines[member].disk}/data'
+        return {shard: sum(map(os.path.getsize, glob.glob(f'{data}/{self.placement.service_of[shard]}-{self.partition[shard]}/*.log')))
+                for shard in self.topics() if member in self.placement.roles[shard]}
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        shard = self.topics()[0]
+        producer = kafka.Producer({'bootstrap.servers': self.servers(member), 'acks': '1', 'log_level': 0})
+        for _ in range(count):
+            producer.produce(self.placement.service_of[shard], ballast(size), partition=self.partition[shard])
+        must(producer.flush(60) == 0)
 
     # ---- clients ----
 

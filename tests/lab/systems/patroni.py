@@ -5,7 +5,8 @@ import urllib.request
 from typing import Any
 
 import packages
-from cluster import must, retry
+import web
+from cluster import ballast, must, retry
 from network import run
 from placement import Placement
 from systems.etcd import CurrentEtcd, Etcd
@@ -20,6 +21,8 @@ class Patroni(Database):
     parallel = 16
     export = 'patroni'
     example = 'patroni-async.yaml'
+    log_ports = [5432]
+    is_asynchronous = True
     quiet = 24.0                # a primary that can't reach etcd demotes itself after up to 20 s
     longest = 80.0              # a primary that demotes itself waits for silent standbys until wal_sender_timeout, 60 s
     boot = 120.0
@@ -82,6 +85,18 @@ class Patroni(Database):
 
     def settled(self) -> bool:
         return super().settled() and (not self.leader() or self.has_synchronous())
+
+    def positions(self, member: str) -> dict[str, int]:
+        state = web.call(f'{self.address(member)}:8008', 'GET', '/patroni', self.timeout)
+        must(state['state'] == 'running' and not state.get('cluster_unlocked'))
+        applied = state['xlog'].get('location') or state['xlog']['replayed_location']
+        return {'wal': int(applied), **(self.etcd.positions(member) if member in self.stores else {})}
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        connection = self.connect(member, '')
+        self.execute(connection, 'CREATE TABLE IF NOT EXISTS ballast (value text)')
+        for _ in range(count):
+            self.execute(connection, f"INSERT INTO ballast VALUES ('{ballast(size)}')")
 
     def sign(self) -> str:
         """'waiting' if Patroni doesn't start PostgreSQL, because it can't reach etcd."""

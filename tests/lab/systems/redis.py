@@ -4,7 +4,7 @@ import socket
 from dataclasses import dataclass
 from typing import Any
 
-from cluster import Cluster, must
+from cluster import Cluster, ballast, must
 from placement import Placement
 
 PORT, SENTINEL = 6379, 26379
@@ -54,6 +54,8 @@ class Members(Cluster):
     packages = ['redis-server']
     package = 'redis-server'
     longest = 15.0          # min-replicas-max-lag is 10 s
+    log_ports = [PORT]
+    is_asynchronous = True
 
     def __init__(self, placement: Placement) -> None:
         super().__init__(placement)
@@ -69,6 +71,29 @@ class Members(Cluster):
             return connection.ask(*words)
         finally:
             connection.close()
+
+    def shard_of(self, member: str) -> str:
+        return next(shard for shard, members in self.shards.items() if member in members)
+
+    def leads(self, member: str) -> bool:
+        return bool(self.ask(member, 'ROLE')[0] == 'master')
+
+    def ballast_key(self, member: str) -> str:
+        return 'ballast'
+
+    def positions(self, member: str) -> dict[str, int]:
+        info = dict(line.split(':', 1) for line in self.ask(member, 'INFO', 'replication').splitlines() if ':' in line)
+        shard = self.shard_of(member)
+        if info['role'] == 'master':
+            must(int(info['connected_slaves']) == len(self.shards[shard]) - 1)
+            return {shard: int(info['master_repl_offset'])}
+        must(info['master_link_status'] == 'up')
+        return {shard: int(info['slave_repl_offset'])}
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        connection = Connection(self.address(member), PORT, 60)
+        for number in range(count):
+            connection.ask('HSET', self.ballast_key(member), number, ballast(size))
 
     def is_cut(self, one: str, other: str) -> bool:
         """Whether a partition separates two members."""
@@ -96,7 +121,7 @@ class Redis(Members):
     parallel = 10
     export = 'sentinel'
     example = 'redis-sentinel.yaml'
-    words = {'NAME': 'db', 'SENTINEL': 'n1'}
+    words = {'NAME': 'db'}
 
     def __init__(self, placement: Placement) -> None:
         super().__init__(placement)

@@ -133,6 +133,9 @@ class RedisCluster(Members):
             raise OSError(f'the master {master} can\'t be reached')
         return self.ask(master, *words)
 
+    def ballast_key(self, member: str) -> str:
+        return f'ballast{{{self.key[self.shard_of(member)]}}}'      # the part in braces selects the slot
+
     def connect(self, member: str, shard: str) -> tuple[str, str]:
         return member, self.key[shard]
 

@@ -4,10 +4,10 @@ import re
 import socket
 import struct
 
-from cluster import Cluster, must, retry
+from cluster import Cluster, ballast, must, retry
 
 NO_NODE, NODE_EXISTS = -101, -110
-CREATE, GET_CHILDREN, RECONFIG = 1, 8, 16       # kinds of requests
+CREATE, SET_DATA, GET_CHILDREN, RECONFIG = 1, 5, 8, 16       # kinds of requests
 
 
 class Refused(OSError):
@@ -60,6 +60,13 @@ class Connection:
         everybody = struct.pack('>ii', 1, 31) + text('world') + text('anyone')
         self.call(CREATE, text(path) + text('') + everybody + struct.pack('>i', 0))
 
+    def put(self, path: str, value: str) -> None:
+        try:
+            self.call(SET_DATA, text(path) + text(value) + struct.pack('>i', -1))
+        except Refused:
+            self.create(path)
+            self.put(path, value)
+
     def children(self, path: str) -> list[str]:
         answer = self.call(GET_CHILDREN, text(path) + b'\0')
         names, at = [], 4
@@ -81,6 +88,7 @@ class ZooKeeper(Cluster):
     parallel = 8
     export = 'zookeeper'
     example = 'zookeeper-3.yaml'
+    log_ports = [2888]
     tools = '/usr/share/zookeeper/bin'
     others = [' nc ']           # not installed, and 'conf' is not allowed
     longest = 25.0      # the followers notice a silent leader after 10 s, and give up a new one after 20 s
@@ -112,7 +120,7 @@ class ZooKeeper(Cluster):
         if not os.path.exists(f'{self.machines[member].disk}/zoo.cfg'):
             self.configure(member)
         self.machines[member].start(
-            'java', '-Xmx96m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1',
+            'java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1',
             '-cp', '/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar', '-Dorg.slf4j.simpleLogger.showDateTime=true',
             '-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS', '-Dzookeeper.jmx.log4j.disable=true',
             'org.apache.zookeeper.server.quorum.QuorumPeerMain', 'zoo.cfg')
@@ -173,6 +181,18 @@ class ZooKeeper(Cluster):
                 if any('NEWLEADER ACK' in line and 'is from a different epoch' in line for line in log):
                     return 'ZOOKEEPER-4785'
         return ''
+
+    # ---- rolling restarts ----
+
+    def positions(self, member: str) -> dict[str, int]:
+        mode, last = self.status(member)
+        must(mode)
+        return {'transactions': last}
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        connection = Connection(self.address(member), 60)
+        for number in range(count):
+            connection.put(f'/ballast-{number % 40}', ballast(size))      # few nodes, because the heap is small
 
     # ---- changes of the members ----
 
