@@ -65,6 +65,9 @@ class Cluster:
     words: dict[str, str] = {}  # what replaces words in capitals, except for HOST
     others: list[str] = []      # words in printed commands that are for other clusters than this one
     notices = 0.0               # seconds after which the tools themselves show a failure
+    asks_members = False        # whether `can --settled` asks each member
+    shows_positions = True      # whether it can then compare what they have applied
+    scheme = ''                 # what precedes a member's name in its address
     # For rolling.py.
     log_ports: list[int] = []   # over which members copy data; without them, it can't be restarted
     is_asynchronous = False     # whether a leader that fails loses acknowledged writes

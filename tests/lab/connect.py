@@ -2,6 +2,7 @@
 
 There are two ways: `faultline connect`, which stays open all the time, and each command that `faultline import --how`
 prints. Both must find all members, and which one is down.
+`faultline can --settled` must say yes exactly while all are up, from what each member says about itself.
 """
 import json
 import os
@@ -184,6 +185,21 @@ class Operator:
             return [f'nothing: {done.stderr.strip()[-300:]}']
         return re.split(', | and ', found[1]) if found else []
 
+    # ---- can ----
+
+    def ask_gate(self, reading: Reading) -> None:
+        """Asks about a member that is up."""
+        cluster = self.cluster
+        member = next(member for member in reversed(cluster.members_to_kill()) if member not in reading.down)
+        words = [cluster.export, *(cluster.scheme + name for name in cluster.machines),
+                 *(f'{word}={value}' for word, value in cluster.words.items())]
+        done = self.run('faultline', 'can', 'drain', member, '--connect', ' '.join(words), '--settled', '--pause', '1h',
+                        *([] if reading.down else ['--wait', '30s']))
+        print(done.stderr, done.stdout, file=sys.stderr)
+        is_hearsay = re.search(r"'s view|caught up|applied" if cluster.shows_positions else "'s view", done.stdout)
+        if done.returncode not in ((1, 3) if reading.down else (0,)) or (is_hearsay and not reading.down):
+            reading.failed.append(f'`can drain {member} --settled` says: {done.stdout or done.stderr[-300:]}')
+
 
 def look(operator: Operator, explorer: Explorer, down: list[str]) -> Reading:
     """Reads the cluster after members were turned off or on."""
@@ -201,6 +217,8 @@ def look(operator: Operator, explorer: Explorer, down: list[str]) -> Reading:
         time.sleep(max(0.0, began + NOTICED + operator.cluster.notices - time.monotonic()))
     operator.read(reading)
     reading.once = operator.check()
+    if operator.cluster.asks_members:
+        operator.ask_gate(reading)
     return reading
 
 

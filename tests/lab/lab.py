@@ -205,7 +205,8 @@ def read_all(options: argparse.Namespace) -> None:
     clusters = [cluster for cluster in find(options.system[1:]).values() if cluster.export]
     packages.install(clusters, options.yes)
     end_at_once()
-    wrong = [text for cluster in clusters for text in read(cluster, options.save)]
+    with ThreadPoolExecutor(options.parallel or 1) as pool:
+        wrong = [text for texts in pool.map(lambda cluster: read(cluster, options.save), clusters) for text in texts]
     sys.exit('\n'.join(wrong) or 0)
 
 

@@ -68,6 +68,7 @@ class Counts:
     right_no: int = 0           # a member was down or behind while it was asked
     needless_no: int = 0
     seconds_to_yes: float | None = None     # the median, in a settled cluster
+    longest_wait: float = 0.0   # for a reboot, after the cluster had settled
     faults: dict[str, int] = field(default_factory=lambda: dict.fromkeys(sabotage.KINDS, 0))
 
 
@@ -119,6 +120,7 @@ class Restart:
         self.excuses: list[Excuse] = []
         self.handover: float | None = None      # when the first one of this step began
         self.times_to_yes: list[float] = []
+        self.step_began = 0.0
         for member in self.hosts:
             self.announce_boot(member)
 
@@ -175,6 +177,8 @@ class Restart:
         os.remove(f'{self.home}/boot-{self.hosts[member]}')
         self.end_excuses()
         self.counts.yes += 1
+        waited = time.monotonic() - max(self.step_began, self.truth.last_unsettled)
+        self.counts.longest_wait = round(max(self.counts.longest_wait, waited), 1)
         if trouble := self.truth.look()[0]:
             self.counts.early_yes += 1
             log(f'lab: EARLY yes: {trouble}')
@@ -240,9 +244,9 @@ class Restart:
                                   stderr=subprocess.STDOUT, text=True)
         reader = threading.Thread(target=self.follow_answers, args=(script,), daemon=True)
         reader.start()
-        end = time.monotonic() + STUCK
+        self.step_began = time.monotonic()
         while script.poll() is None:
-            if time.monotonic() > end:
+            if time.monotonic() > self.step_began + STUCK:
                 raise TimeoutError('the script is stuck')
             if self.fault and time.monotonic() > self.fault.end:
                 self.cure()
@@ -252,7 +256,7 @@ class Restart:
                 if waiting:
                     self.disturb(waiting[0])
                 self.announce_boot(member)
-                end = time.monotonic() + STUCK
+                self.step_began = time.monotonic()
             time.sleep(0.05)
         reader.join(10)
         if script.returncode or waiting:

@@ -22,8 +22,9 @@ class Consul(AutopilotCluster):
     settling = 45.0             # gossip needs about 10 s, and the autopilot looks every 10 s
     export = 'consul'
     example = 'consul-3.yaml'
+    asks_members = True
     log_ports = [8300]
-    accepted_pause = 20.0       # `transfer-leader` came with 1.15
+    accepted_pause = 30.0       # `transfer-leader` came with 1.15
     others = ['nomad', 'vault']
     notices = 10.0
 

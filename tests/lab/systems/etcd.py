@@ -23,6 +23,7 @@ class Etcd(Cluster):
     hold = 7.0                  # the others notice after 5 s that a member is silent, and accept new members until then
     export = 'etcd'
     example = 'etcd-3.yaml'
+    asks_members = True
     log_ports = [2380]
 
     def start_all(self) -> None:

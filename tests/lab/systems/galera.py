@@ -60,6 +60,7 @@ class Galera(MysqlClients):
     parallel = 6
     export = 'galera'
     example = 'galera-3.yaml'
+    asks_members = True
     log_ports = [4444, 4567, 4568]
     others = ['pxc_cluster_view', 'mysqlsh']
     longest = 30.0

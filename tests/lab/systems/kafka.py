@@ -56,6 +56,8 @@ class Kafka(Cluster):
     parallel = 2
     export = 'kafka'
     example = 'kafka-3.yaml'
+    asks_members = True
+    shows_positions = False
     log_ports = [9092]
     notices = 10.0              # the session of a broker
     others = ['racks.csv', 'kcat', 'kafka-reassign-partitions.sh']
@@ -112,6 +114,7 @@ class Kafka(Cluster):
                            'kafka-broker-api-versions.sh': 'org.apache.kafka.tools.BrokerApiVersionsCommand',
                            'kafka-configs.sh': 'org.apache.kafka.tools.ConfigCommand',
                            'kafka-log-dirs.sh': 'org.apache.kafka.tools.LogDirsCommand',
+                           'kafka-get-offsets.sh': 'org.apache.kafka.tools.GetOffsetShell',
                            'kafka-cluster.sh': 'org.apache.kafka.tools.ClusterTool',
                            'kafka-metadata-quorum.sh': 'org.apache.kafka.tools.MetadataQuorumCommand'}.items():
             java, *rest = self.java(tool)

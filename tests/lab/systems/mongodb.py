@@ -60,6 +60,7 @@ class MongoDB(Cluster):
     starting = 2.0
     export = 'mongodb'
     example = 'mongodb-3.yaml'
+    asks_members = True
 
     def __init__(self, placement: Placement) -> None:
         super().__init__(placement)

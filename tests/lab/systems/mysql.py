@@ -25,7 +25,7 @@ READ_ONLY = '--super-read-only=ON'      # as MySQL Shell sets it: a member outsi
 class GroupReplication(MysqlClients):
     product = 'MySQL'
     packages = ['python3-pymysql']
-    conda = ['conda-forge::mysql-server==9.6.0']
+    conda = ['conda-forge::mysql-server==9.6.0', 'conda-forge::mysql-client==9.6.0']
     package = 'conda-forge::mysql-server'
     systems = ['mysql-group-replication']
     parallel = 4
@@ -35,6 +35,10 @@ class GroupReplication(MysqlClients):
     longest = 40.0
     starting = 10.0
     boot = 180.0
+    export = 'mysql'
+    example = 'mysql-3.yaml'
+    asks_members = True
+    others = ['mysqlsh']
 
     def start_server(self, member: str, *options: str) -> None:
         machine = self.machines[member]
@@ -51,6 +55,12 @@ class GroupReplication(MysqlClients):
 
     def start(self, member: str) -> None:
         self.start_server(member, READ_ONLY)
+
+    def install_tools(self, directory: str) -> None:
+        os.symlink(f'{packages.CONDA}/bin/mysql', f'{directory}/mysql')
+
+    def variables(self) -> dict[str, str]:
+        return {'MYSQL_HOST': self.on()[0]}
 
     def template(self) -> str:
         """A new data directory, which is kept for later clusters."""

@@ -67,6 +67,8 @@ class Nats(Cluster):
     parallel = 12
     export = 'nats'
     example = 'nats-3.yaml'
+    asks_members = True
+    shows_positions = False
     longest = 22.0      # a leader without a majority gives up after 10 to 20 s, and answers until then
 
     restarted = 0.0     # when a server was started while no other ran

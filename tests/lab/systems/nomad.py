@@ -15,6 +15,7 @@ class Nomad(AutopilotCluster):
     settling = 100.0            # servers gossip with the timing for a WAN
     export = 'nomad'
     example = 'nomad-3.yaml'
+    asks_members = True
     notices = 50.0
 
     def start(self, member: str) -> None:

@@ -21,6 +21,7 @@ class Patroni(Database):
     parallel = 16
     export = 'patroni'
     example = 'patroni-async.yaml'
+    asks_members = True
     log_ports = [5432]
     is_asynchronous = True
     quiet = 24.0                # a primary that can't reach etcd demotes itself after up to 20 s

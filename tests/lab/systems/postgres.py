@@ -125,6 +125,7 @@ class Postgres(Database):
     parallel = 12
     export = 'postgres'
     example = 'postgres-async-3.yaml'
+    asks_members = True
 
     def __init__(self, placement: Placement) -> None:
         super().__init__(placement)

@@ -121,6 +121,7 @@ class Redis(Members):
     parallel = 10
     export = 'sentinel'
     example = 'redis-sentinel.yaml'
+    asks_members = True
     words = {'NAME': 'db'}
 
     def __init__(self, placement: Placement) -> None:

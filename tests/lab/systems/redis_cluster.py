@@ -16,6 +16,7 @@ class RedisCluster(Members):
     parallel = 6
     export = 'redis'
     example = 'redis-cluster.yaml'
+    asks_members = True
     others = ['SENTINEL']
 
     def __init__(self, placement: Placement) -> None:

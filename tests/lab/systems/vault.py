@@ -27,6 +27,8 @@ class Vault(AutopilotCluster):
     needs_repair = True
     export = 'vault'
     example = 'vault-3.yaml'
+    asks_members = True
+    scheme = 'http://'
     notices = 10.0
 
     def __init__(self, placement: Placement) -> None:

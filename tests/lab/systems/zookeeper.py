@@ -88,6 +88,7 @@ class ZooKeeper(Cluster):
     parallel = 8
     export = 'zookeeper'
     example = 'zookeeper-3.yaml'
+    asks_members = True
     log_ports = [2888]
     tools = '/usr/share/zookeeper/bin'
     others = [' nc ']           # not installed, and 'conf' is not allowed
