@@ -20,6 +20,8 @@ struct kube_object {
 	struct slice where;
 	struct slice kind, name, space;
 	struct slice owner_kind, owner;
+	struct slice owner_api; /* "apps/v1"; empty if the export was trimmed */
+	bool has_controller;    /* otherwise, kubectl drain refuses the pod */
 	enum pod_keeper keeper;
 	struct slice on_node, phase, ready, restarts, provider;
 	struct slice hostname, host_address, pod_address;
@@ -180,6 +182,12 @@ static struct slice workload_of(const struct kube_object *o)
 	return (struct slice){o->owner.at, workload_name_length(kind, owner, hash)};
 }
 
+/* kubectl drain skips static pods and the built-in DaemonSets, but not those of OpenKruise. */
+static bool stays_in_drain(const struct kube_object *o)
+{
+	return is_bound_to_node(o->keeper) && !slice_find(o->owner_api, ".");
+}
+
 /* Returns the number of the pod. `node` is NOTHING while it is pending. */
 static uint32_t add_pod_for_drains(const struct kube_object *o, uint32_t node, bool is_member)
 {
@@ -193,13 +201,15 @@ static uint32_t add_pod_for_drains(const struct kube_object *o, uint32_t node, b
 							 .owner = o->owner,
 							 .workload = workload_of(o),
 							 .keeper = o->keeper,
+							 .stays = stays_in_drain(o),
+							 .has_controller = o->has_controller,
 							 .is_member = is_member,
 							 .is_leaving = o->deleted.len > 0,
 							 .has_scratch = o->scratch.at != NULL,
 							 .is_healthy = state_of_pod(o) != SEEN_DOWN,
-							 .asks_budget = !is_bound_to_node(o->keeper) && !o->deleted.len &&
+							 .asks_budget = !stays_in_drain(o) && !o->deleted.len &&
 	                                        !slice_is_any(o->phase, "Pending|Succeeded|Failed"),
-							 .is_movable = o->owner_kind.len && !has_volumes(o),
+							 .is_movable = o->has_controller && !is_bound_to_node(o->keeper) && !has_volumes(o),
 						 });
 }
 
@@ -343,6 +353,30 @@ static void read_condition(struct jr *j, void *target)
 	o->is_evicted |= slice_is(type, "DisruptionTarget") && slice_is(status, "True");
 }
 
+/*
+ * The owner is the reference with 'controller: true'. Without one, an operator may still keep the
+ * pod, but nothing that is built in does. The API requires 'apiVersion', so a reference that lacks
+ * both was trimmed.
+ */
+static void read_owner(struct jr *j, void *target)
+{
+	struct kube_object *o = target;
+	struct slice api = {0}, kind = {0}, name = {0}, stated = {0};
+
+	jr_read(j, NULL, {"apiVersion", .text = &api}, {"kind", .text = &kind}, {"name", .text = &name},
+	        {"controller", .place = &stated});
+	const bool is_trimmed = !api.len && !stated.at;
+	const bool may_keep = is_trimmed || slice_find(api, ".") || slice_is(kind, "Node");
+	const bool controls = slice_find(stated, "true");
+
+	if (!controls && (o->has_controller || !may_keep))
+		return;
+	o->owner_api = api;
+	o->owner_kind = kind;
+	o->owner = name;
+	o->has_controller = kind.len && (controls || is_trimmed);
+}
+
 static void read_known_labels(struct kube_object *o)
 {
 	struct jr labels;
@@ -378,8 +412,7 @@ static void read_object(struct jr *j, void *target)
 	jr_read(j, &o, {"kind", .text = &o.kind}, {"metadata.name", .text = &o.name},
 	        {"metadata.namespace", .text = &o.space}, {"metadata.labels", .place = &o.labels},
 	        {"metadata.deletionTimestamp", .text = &o.deleted},
-	        {"metadata.ownerReferences[].kind", .text = &o.owner_kind},
-	        {"metadata.ownerReferences[].name", .text = &o.owner},
+	        {"metadata.ownerReferences[]", .call = read_owner},
 	        {"spec.nodeName", .text = &o.on_node}, {"spec.hostname", .text = &o.hostname},
 	        {"spec.hostNetwork", .flag = &o.on_host_network},
 	        {"spec.restartPolicy", .text = &o.restarts},

@@ -16,6 +16,8 @@ struct kube_pod {
 	struct reader *r;     /* of its export */
 	enum pod_keeper keeper;
 	uint32_t node;        /* NOTHING while it is pending */
+	bool stays;           /* a drain skips it */
+	bool has_controller;  /* otherwise, a drain needs --force */
 	bool is_member;       /* of a service */
 	bool is_leaving;      /* it is terminating */
 	bool has_scratch;     /* an emptyDir */

@@ -47,11 +47,11 @@ static void state_unmanaged_pod(const struct kube_pod *pod)
 
 static void state_pod(const struct kube_pod *pod)
 {
-	if (pod->node == NOTHING || is_bound_to_node(pod->keeper))
+	if (pod->node == NOTHING || pod->stays)
 		return;
 	if (pod->has_scratch)
 		kube_add_drain_fact(pod->r, pod->node, DRAIN_SCRATCH, name_of_workload(pod));
-	if (pod->keeper == KEPT_BY_NOBODY)
+	if (!pod->has_controller)
 		state_unmanaged_pod(pod);
 }
 
