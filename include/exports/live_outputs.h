@@ -21,6 +21,9 @@ struct live_outputs {
 	/* hosts that the question names: each is a machine, even if no output has it */
 	const char *const *hosts;
 	size_t nhosts;
+	/* the user's own command, or options for the tools */
+	const char *const *words;
+	size_t nwords;
 };
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "exports/reader_p.h"
 #include "exports/text/slice_p.h"
 
 #define MAX_PROMPT_LENGTH 100u /* bytes */
@@ -170,6 +171,33 @@ bool is_session_line(struct slice line)
 	if (is_request(line))
 		return true;
 	return is_upper_prompt(line) || begins_prompt(without_decoration(line));
+}
+
+static bool has_word(struct slice line, struct slice word)
+{
+	struct slice rest = line;
+
+	for (const char *at; (at = slice_find_part(rest, word));
+	     rest = slice_between(at + 1, line.at + line.len)) {
+		const char *end = at + word.len;
+		bool begins = at == line.at || strchr(" /;&|'\"", at[-1]),
+			 ends = end == line.at + line.len || !(is_letter(*end) || is_digit(*end)) ||
+		            word.at[word.len - 1] == '/';
+		if (begins && ends)
+			return true;
+	}
+	return false;
+}
+
+bool names_tool(const char *kind, struct slice line)
+{
+	const char *tools = text_of_kind(kind, "tools", NULL);
+	struct slice rest = slice_of(tools ? tools : ""), tool;
+
+	while (slice_word(&rest, &tool))
+		if (has_word(line, tool))
+			return true;
+	return false;
 }
 
 #define LONGEST_MESSAGE ((size_t)4096)

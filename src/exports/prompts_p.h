@@ -7,6 +7,9 @@
 /* Returns whether a line is a prompt with a command, a Markdown fence, or similar. */
 bool is_session_line(struct slice line);
 
+/* Returns whether a line has one of the `tools` of a kind. */
+bool names_tool(const char *kind, struct slice line);
+
 /* Returns whether a text has only letters, digits and these signs. */
 bool is_word_with_signs(struct slice s, const char *signs);
 

@@ -8,6 +8,7 @@
 #include "exports/error_lines_p.h"
 #include "exports/export_commands_p.h"
 #include "exports/exports.h"
+#include "exports/filtered_output_p.h"
 #include "exports/foreign_texts_p.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kind_texts_p.h"
@@ -17,6 +18,8 @@
 #include "exports/prompts_p.h"
 #include "exports/reader_p.h"
 #include "exports/recognize_p.h"
+#include "exports/sketch.h"
+#include "exports/usual_pastes_p.h"
 
 /* State of inventory_read(). */
 struct exporting {
@@ -47,33 +50,6 @@ static char *title_of(struct known_format f, const char *relative, struct arena 
 
 /* ---- the tool that printed an unknown text ---- */
 
-static bool has_word(struct slice line, struct slice word)
-{
-	struct slice rest = line;
-
-	for (const char *at; (at = slice_find_part(rest, word));
-	     rest = slice_between(at + 1, line.at + line.len)) {
-		const char *end = at + word.len;
-		bool begins = at == line.at || strchr(" /;&|'\"", at[-1]),
-		     ends = end == line.at + line.len || !(is_letter(*end) || is_digit(*end)) ||
-		            word.at[word.len - 1] == '/';
-		if (begins && ends)
-			return true;
-	}
-	return false;
-}
-
-static bool names_tool(const struct kind *kind, struct slice line)
-{
-	const char *tools = text_of_kind(kind->name, "tools", NULL);
-	struct slice rest = slice_of(tools ? tools : ""), tool;
-
-	while (slice_word(&rest, &tool))
-		if (has_word(line, tool))
-			return true;
-	return false;
-}
-
 #define MAX_COMMAND_LINES 20u /* lines that can have the command */
 
 /*
@@ -93,7 +69,7 @@ static struct known_format find_printer(struct exporting *x)
 		if (formats.n && formats.all[0].shape->form == FORM_TEXT)
 			return formats.all[0];
 		for (const struct kind *const *k = export_kinds; !found && i < MAX_COMMAND_LINES && *k; k++)
-			found = names_tool(*k, line) ? *k : NULL;
+			found = names_tool((*k)->name, line) ? *k : NULL;
 	}
 	return (struct known_format){found, NULL};
 }
@@ -281,21 +257,43 @@ static bool report_conflict(struct reader *r, struct slice text)
 
 /* ---- files of other tools ---- */
 
-/* Returns what a text is, unless it is unknown or has an output that can be read. */
-static const struct foreign_text *find_foreign(struct cleaned *c)
+static bool has_readable_output(const struct cleaned *c)
 {
-	const struct foreign_text *foreign = find_foreign_text((struct slice){c->text, c->len});
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct outputs all;
 
-	if (!foreign)
-		return NULL;
 	outputs_init(&all, c, &arena);
 	for (struct output out; outputs_next(&all, &out);)
 		for (size_t i = 0; i < out.formats.n; i++)
 			if (!out.formats.all[i].shape->general && out.formats.all[i].shape->read)
-				return NULL;
-	return foreign;
+				return true;
+	return false;
+}
+
+/* Both return what a text is, unless it is unknown or has an output that can be read. */
+static const struct foreign_text *find_foreign(const struct cleaned *c)
+{
+	const struct foreign_text *foreign = find_foreign_text((struct slice){c->text, c->len});
+
+	return foreign && !has_readable_output(c) ? foreign : NULL;
+}
+
+static const struct usual_paste *find_foreign_paste(const struct cleaned *c)
+{
+	const struct usual_paste *paste = find_usual_paste((struct slice){c->text, c->len});
+
+	return paste && paste->is_foreign && !has_readable_output(c) ? paste : NULL;
+}
+
+static struct diag *report_not_imported(struct exporting *x, const char *what)
+{
+	struct diag_list *diags = x->r.inv->diags;
+	struct diag *d = diag_error(diags, "FL090",
+	                            locate_text(&x->r.locator, (struct slice){x->r.locator.text, 0}),
+	                            "this is %s, which can't be imported", what);
+
+	diag_identity(diags, d, "this is none of the exports that can be read");
+	return d;
 }
 
 /* Reports a file of another tool, unless the user has named its format. Returns whether it did. */
@@ -304,14 +302,23 @@ static bool report_foreign(struct exporting *x)
 	const struct foreign_text *foreign = x->requested ? NULL : find_foreign(x->clean);
 	struct diag_list *diags = x->r.inv->diags;
 
-	if (!foreign)
-		return false;
-	struct diag *d =
-		diag_error(diags, "FL090", locate_text(&x->r.locator, (struct slice){x->r.locator.text, 0}),
-	               "this is %s, which can't be imported", foreign->what);
-	diag_identity(diags, d, "this is none of the exports that can be read");
-	diag_hint(diags, d, "%s", foreign->advice);
-	return true;
+	if (foreign)
+		diag_hint(diags, report_not_imported(x, foreign->what), "%s", foreign->advice);
+	return foreign;
+}
+
+/* The same with a draft, which quotes the text, so not for a file that a placement refers to. */
+static bool report_foreign_paste(struct exporting *x)
+{
+	struct inventory *inv = x->r.inv;
+	const struct usual_paste *paste = x->requested || x->e->topology || inv->options.in_file ?
+	                                      NULL :
+	                                      find_foreign_paste(x->clean);
+
+	if (paste)
+		diag_add_sketch(inv->diags, report_not_imported(x, paste->what), x->clean->text,
+		                x->clean->len);
+	return paste;
 }
 
 /* ---- outputs that can't be read ---- */
@@ -381,6 +388,17 @@ static void report_skipped(struct exporting *x)
 	});
 }
 
+static void report_refused_output(struct exporting *x, struct known_format f)
+{
+	struct inventory *inv = x->r.inv;
+	const size_t index = inv->diags->all.len;
+
+	report_refused(inv, f.kind, text_of_kind(f.kind->name, "refused", f.shape->name),
+	               skipped_pos(x));
+	if (index < inv->diags->all.len && !inv->options.in_file)
+		diag_add_sketch(inv->diags, &inv->diags->all.at[index], x->clean->text, x->clean->len);
+}
+
 static void report_unread(struct exporting *x)
 {
 	struct known_format f = format_of(&x->skipped);
@@ -391,8 +409,7 @@ static void report_unread(struct exporting *x)
 		report_skipped(x);
 	else if (x->has_skipped && f.shape && !f.shape->read && !x->requested) {
 		if (!add_answer(x, f, skipped_pos(x)))
-			report_refused(x->r.inv, f.kind,
-			               text_of_kind(f.kind->name, "refused", f.shape->name), skipped_pos(x));
+			report_refused_output(x, f);
 	}
 	else if (!x->read)
 		report_unknown(x);
@@ -586,6 +603,7 @@ static void read_outputs(struct exporting *x)
 	struct reader *r = &x->r;
 	size_t errors = r->inv->diags->errors, first = r->inv->work->sources.len;
 	bool has_yaml = false;
+	const char *previous_end = x->clean->text;
 	struct outputs all;
 	struct jr json;
 
@@ -594,6 +612,7 @@ static void read_outputs(struct exporting *x)
 		struct format_set formats = requested_formats(x, &out);
 		struct known_format f = formats.all[0];
 		struct slice text = slice_between(x->clean->text + out.from, x->clean->text + out.to);
+		const size_t sources = r->inv->work->sources.len, shards = r->inv->shards.len;
 
 		r->locator.text = x->clean->text;
 		r->locator.end = x->clean->text + x->clean->len;
@@ -610,6 +629,10 @@ static void read_outputs(struct exporting *x)
 			x->skipped = out;
 			x->has_skipped = true;
 		}
+		if (sources < r->inv->work->sources.len && previous_end <= text.at)
+			doubt_filtered_output(r, slice_between(previous_end, text.at), text,
+			                      shards < r->inv->shards.len);
+		previous_end = x->clean->text + all.at;
 	}
 	if (!has_yaml && first < r->inv->work->sources.len) /* YAML is read from another text */
 		doubt_error_lines(r, (struct slice){x->clean->text, x->clean->len}, first);
@@ -692,7 +715,7 @@ bool inventory_read(struct inventory *inv, struct export *e)
 		report_encoding(&x.r, e, bad);
 		return false;
 	}
-	if (report_conflict(&x.r, text) || report_foreign(&x))
+	if (report_conflict(&x.r, text) || report_foreign(&x) || report_foreign_paste(&x))
 		return false;
 	if (!e->topology)
 		reserve_shards(inv, e->len);
@@ -726,6 +749,7 @@ bool export_is_known(const char *text, size_t len)
 	outputs_init(&all, &c, &arena);
 	while (valid && !known && outputs_next(&all, &out))
 		known = out.formats.n && out.formats.all[0].shape->form != FORM_YAML;
+	known = known || (valid && find_foreign_paste(&c));
 	clean_release(&c);
 	return known;
 }
@@ -752,7 +776,7 @@ bool export_has_command(const char *text, size_t len)
 	for (size_t i = 0; !has && i < MAX_COMMAND_LINES && lines_next(&lines); i++) {
 		struct slice line = slice_trim(lines.now);
 		for (const struct kind *const *k = export_kinds; line.len && !has && *k; k++)
-			has = names_tool(*k, line) && is_session_line(line);
+			has = names_tool((*k)->name, line) && is_session_line(line);
 	}
 	return has;
 }

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "exports/inventory.h"
 #include "exports/setting_output.h"
+#include "exports/sketch.h"
 #include "imports/default_requirement_p.h"
 #include "imports/imported.h"
 #include "imports/settings_from_outputs.h"
@@ -164,6 +165,7 @@ static bool has_shards(struct exports *e)
 	else
 		diag_hint(&e->diags, d, "add another export; 'faultline import --how %.*s' shows what to run",
 		          (int)strcspn(shape, ":"), shape);
+	diag_add_sketch(&e->diags, d, e->files.at->text, e->files.at->len);
 	return false;
 }
 

@@ -7,6 +7,7 @@
                     budgets.py, failing_commands.py, gate.py, members.py and own_answers.py have more of these
   exercises.py      solutions of the exercises, cheats, and grading a class
   options.py        every option of every command has an effect
+  pastes.py         filters in pasted commands, and drafts for outputs that can't be checked
   slides.py         the slides of each lesson, compared with `whatif`
   agreement.py      random failures, about which all views must agree
 
@@ -33,6 +34,7 @@ import import_cases
 import members
 import options as option_cases
 import own_answers
+import pastes
 import slides
 from mock_tools import MockCase
 from program import Miss, Program
@@ -44,7 +46,7 @@ TALLY = os.path.join(HERE, "../tools/tally")
 def all_cases():
     assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + gate.CASES + exercises.CASES + slides.CASES + option_cases.CASES
-    cases += agreement.CASES + own_answers.CASES
+    cases += agreement.CASES + own_answers.CASES + pastes.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
             cases += kind.read(path)

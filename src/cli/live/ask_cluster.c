@@ -48,8 +48,12 @@ static int answer_for_outputs(struct invocation in, struct connection *c, struct
 	CLEANUP(vec_release) word_list words = {0}, hosts = {0};
 	CLEANUP(exports_end) struct exports first;
 	struct live_cluster live = {
-		.outputs.kind = c->kind, .connection = c, .worked = import_poller_working_variant(l),
+		.outputs.kind = c->kind,
+		.connection = c,
+		.worked = import_poller_working_variant(l),
 		.has_own_command = !in.set.connect,
+		.outputs.words = in.words + in.nbefore,
+		.outputs.nwords = in.nwords - in.nbefore,
 	};
 
 	in.set.live = &live;

@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: Cassandra
 tools: "nodetool cqlsh"
+filters: "where keyspace_name*|desc* keyspace *|limit [0-9]*"
 about: ranges of a keyspace with their replicas, states and racks of nodes; also Scylla and DataStax
 system: cassandra
 rest: scylladb

@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: Ceph
 tools: "ceph crushtool rados"
+filters: "ls-by-* *|pg ls [a-z0-9]*|tree-from *|tree up|tree down|tree in|tree out"
+may_be_partial: "df df-text"
 about: placement groups, pools with their rules, the tree of OSDs, monitors
 system: ceph
 erasure: ceph-ec

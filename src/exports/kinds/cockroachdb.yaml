@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: CockroachDB
 tools: "cockroach"
+filters: "from table *|from index *|for row|where *|limit [0-9]*|node status [0-9]*"
+not_filters: "node status 2>*"
 about: ranges with their localities, and the state of nodes
 system: cockroachdb
 service: ranges

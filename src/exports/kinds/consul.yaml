@@ -5,6 +5,8 @@ titles:
   vault: Vault
   openbao: OpenBao
 tools: "consul nomad vault"
+filters: "-status*|-filter*|-segment*"
+not_filters: "grep server"
 about: the servers, from the Raft peers or the members; also Nomad and Vault
 system: consul
 vault: vault

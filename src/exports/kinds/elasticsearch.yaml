@@ -1,6 +1,9 @@
 # docs/dev/importers.md describes the keys.
 title: Elasticsearch
 tools: "_cat/ _cluster/"
+filters: "*_cat/shards/[!?]*|*_list/shards/[!?]*|*_cluster/state/*/[!?]*|*routing_table.indices.[!*]*"
+not_filters: "*/_all|*/_all[?]*|*/[*]|*/[*][?]*"
+may_be_partial: "nodeattrs attribute-lines allocation allocation-lines"
 about: shards from _cluster/state or _cat/shards, attributes of nodes; also OpenSearch
 system: elasticsearch
 service: shards

@@ -1,5 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: Galera
+filters: "where *|limit [0-9]*"
+not_filters: "where variable_name*|grep wsrep*|grep -i wsrep*"
 about: the members of a MariaDB, MySQL or Percona XtraDB cluster, with the arbitrator
 system: galera
 rules_out:

@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: GlusterFS
 tools: "gluster"
+filters: "v* info [a-z0-9]*"
+not_filters: "v* info all|v* info 2>*"
 about: the replica sets of volumes with their bricks, and the machines that were down
 system: glusterfs
 states: gluster pool list

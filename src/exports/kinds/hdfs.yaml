@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: HDFS
 tools: "hdfs"
+filters: "-live|-dead|-decommissioning"
 about: blocks with their datanodes, and the racks; blocks on the same datanodes are one shard
 system: hdfs
 coded: hdfs-ec

@@ -1,6 +1,9 @@
 # docs/dev/importers.md describes the keys.
 title: Kafka
 tools: "kafka-topics kafka-broker-api kafka-metadata-quorum kafka-reassign kcat rpk"
+filters: "--topic *|--topic=*|--topic-id*|--exclude-internal|--topics-with-overrides|-[LJ]* -t *|-t * -[LJ]*|-b * -t *|-t * -b"
+not_filters: "--topic .[*]|--topic=.[*]|grep topic|grep topic:|grep partition"
+may_be_partial: "brokers endpoints"
 about: topics with their replicas, brokers with their racks, controllers, reassignment files
 system: kafka
 observers: kafka-observers

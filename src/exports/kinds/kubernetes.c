@@ -191,26 +191,27 @@ static bool stays_in_drain(const struct kube_object *o)
 /* Returns the number of the pod. `node` is NOTHING while it is pending. */
 static uint32_t add_pod_for_drains(const struct kube_object *o, uint32_t node, bool is_member)
 {
-	return kube_note_pod(o->r,
-	                     (struct kube_pod){
-							 .name = o->name,
-							 .space = o->space,
-							 .labels = labels_of(o),
-							 .node = node,
-							 .where = o->where,
-							 .owner = o->owner,
-							 .workload = workload_of(o),
-							 .keeper = o->keeper,
-							 .stays = stays_in_drain(o),
-							 .has_controller = o->has_controller,
-							 .is_member = is_member,
-							 .is_leaving = o->deleted.len > 0,
-							 .has_scratch = o->scratch.at != NULL,
-							 .is_healthy = state_of_pod(o) != SEEN_DOWN,
-							 .asks_budget = !stays_in_drain(o) && !o->deleted.len &&
-	                                        !slice_is_any(o->phase, "Pending|Succeeded|Failed"),
-							 .is_movable = o->has_controller && !is_bound_to_node(o->keeper) && !has_volumes(o),
-						 });
+	return kube_note_pod(
+		o->r,
+		(struct kube_pod){
+			.name = o->name,
+			.space = o->space,
+			.labels = labels_of(o),
+			.node = node,
+			.where = o->where,
+			.owner = o->owner,
+			.workload = workload_of(o),
+			.keeper = o->keeper,
+			.stays = stays_in_drain(o),
+			.has_controller = o->has_controller,
+			.is_member = is_member,
+			.is_leaving = o->deleted.len > 0,
+			.has_scratch = o->scratch.at != NULL,
+			.is_healthy = state_of_pod(o) != SEEN_DOWN,
+			.asks_budget = !stays_in_drain(o) && !o->deleted.len &&
+	                       !slice_is_any(o->phase, "Pending|Succeeded|Failed"),
+			.is_movable = o->has_controller && !is_bound_to_node(o->keeper) && !has_volumes(o),
+		});
 }
 
 /*
@@ -409,26 +410,25 @@ static void read_object(struct jr *j, void *target)
 {
 	struct kube_object o = {.r = target, .where = j->token};
 
-	jr_read(j, &o, {"kind", .text = &o.kind}, {"metadata.name", .text = &o.name},
-	        {"metadata.namespace", .text = &o.space}, {"metadata.labels", .place = &o.labels},
-	        {"metadata.deletionTimestamp", .text = &o.deleted},
-	        {"metadata.ownerReferences[]", .call = read_owner},
-	        {"spec.nodeName", .text = &o.on_node}, {"spec.hostname", .text = &o.hostname},
-	        {"spec.hostNetwork", .flag = &o.on_host_network},
-	        {"spec.restartPolicy", .text = &o.restarts},
-	        {"spec.providerID", .text = &o.provider}, {"spec.containers", .place = &o.containers},
-	        {"spec.template.spec.containers", .place = &o.containers},
-	        {"spec.volumes[].persistentVolumeClaim.claimName", .texts = &o.claims},
-	        {"spec.template.metadata.labels", .place = &o.template_labels},
-	        {"spec.volumes[].emptyDir", .place = &o.scratch},
-	        {"spec.volumes[].hostPath.path", .texts = &o.host_paths},
-	        {"spec.replicas", .text = &o.replicas}, {"spec.ordinals.start", .text = &o.first_ordinal},
-	        {"status.readyReplicas", .number = &o.ready_replicas},
-	        {"status.phase", .text = &o.phase}, {"status.podIP", .text = &o.pod_address},
-	        {"status.hostIP", .text = &o.host_address},
-	        {"status.podIPs[].ip", .texts = &o.pod_addresses},
-	        {"status.addresses[].address", .texts = &o.addresses},
-	        {"status.conditions[]", .call = read_condition});
+	jr_read(
+		j, &o, {"kind", .text = &o.kind}, {"metadata.name", .text = &o.name},
+		{"metadata.namespace", .text = &o.space}, {"metadata.labels", .place = &o.labels},
+		{"metadata.deletionTimestamp", .text = &o.deleted},
+		{"metadata.ownerReferences[]", .call = read_owner}, {"spec.nodeName", .text = &o.on_node},
+		{"spec.hostname", .text = &o.hostname}, {"spec.hostNetwork", .flag = &o.on_host_network},
+		{"spec.restartPolicy", .text = &o.restarts}, {"spec.providerID", .text = &o.provider},
+		{"spec.containers", .place = &o.containers},
+		{"spec.template.spec.containers", .place = &o.containers},
+		{"spec.volumes[].persistentVolumeClaim.claimName", .texts = &o.claims},
+		{"spec.template.metadata.labels", .place = &o.template_labels},
+		{"spec.volumes[].emptyDir", .place = &o.scratch},
+		{"spec.volumes[].hostPath.path", .texts = &o.host_paths},
+		{"spec.replicas", .text = &o.replicas}, {"spec.ordinals.start", .text = &o.first_ordinal},
+		{"status.readyReplicas", .number = &o.ready_replicas}, {"status.phase", .text = &o.phase},
+		{"status.podIP", .text = &o.pod_address}, {"status.hostIP", .text = &o.host_address},
+		{"status.podIPs[].ip", .texts = &o.pod_addresses},
+		{"status.addresses[].address", .texts = &o.addresses},
+		{"status.conditions[]", .call = read_condition});
 	o.keeper = keeper_of(&o);
 	read_known_labels(&o);
 	if (!o.kind.len && o.containers.at)

@@ -2,6 +2,8 @@
 title: Kubernetes
 tools: "kubectl"
 locations: "'kubectl get nodes -o json' has the zones of nodes"
+filters: "-l *|-l?*|--selector*|--field-selector*|get po* [a-z]*"
+may_be_partial: "pods-table nodes-table"
 about: nodes with their zones, and pods; mostly as --topology for what runs in them
 system: load-balancer
 volumes: primary-backup

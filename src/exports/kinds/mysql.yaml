@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: MySQL Group Replication
 tools: "mysqlsh"
+filters: "*replication_group_members where|limit [0-9]*"
 about: the members of a group, also of InnoDB Cluster
 system: mysql-group-replication
 states: SELECT * FROM performance_schema.replication_group_members

@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: NATS JetStream
 tools: "nats nats-server"
+filters: "*jsz*[?&]acc=*|*jsz*leader-only=[t1]*|--account*|--stream *|--stream=*"
 about: streams with their replicas, from all servers
 system: nats-jetstream
 service: streams

@@ -1,5 +1,6 @@
 # docs/dev/importers.md describes the keys.
 title: NetBox
+may_be_partial: "devices sites feeds table"
 about: devices with their site, location and rack; mostly as --topology for what runs on them
 shapes:
   devices: /api/dcim/devices/

@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: Patroni
 tools: "patronictl"
+filters: "--group*"
 about: the members of PostgreSQL clusters, and which standbys are synchronous
 system: postgres-patroni
 in_step: postgres-patroni-sync

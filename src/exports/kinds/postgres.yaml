@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: PostgreSQL
 tools: "psql"
+filters: "pg_stat_replication where|pg_stat_replication limit"
 about: a primary and its standbys, from pg_stat_replication; with Patroni, use its own kind
 system: primary-standby
 asked: "yes"
@@ -39,5 +40,6 @@ how: |
   Run it for each server, and import all files together. The primary alone is enough, but then a standby that is down is
   missing. The output of 'SELECT * FROM pg_stat_replication' and of pg_stat_wal_receiver also works. The user needs the
   role pg_monitor. For passwords, psql reads ~/.pgpass.
+  If Patroni manages the servers, use 'faultline import --how patroni', which also shows how they fail over.
 
   Not imported: standbys that are down, unless they are asked, and locations.

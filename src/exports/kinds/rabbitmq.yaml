@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: RabbitMQ
 tools: "rabbitmqctl rabbitmq-diagnostics rabbitmq-queues"
+filters: "*/api/queues/[!?]*|*/api/queues*[?&]name=[!&]*|--online|--offline|--local"
+not_filters: "*/api/queues/detailed*"
 about: quorum queues and streams with their members, classic queues, and the nodes
 system: rabbitmq-quorum
 classic: primary-backup

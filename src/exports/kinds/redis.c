@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
+#include "exports/kinds/redis_check_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/wrapped_lines_p.h"
@@ -329,6 +330,36 @@ static void read_cluster_nodes(struct reader *r)
 	inv_add_dependency(r, "masters", "down");
 }
 
+static void read_cluster_check(struct reader *r)
+{
+	CLEANUP(vec_release) checked_nodes nodes = {0};
+	struct redis_view view = {.r = r};
+	bool has_nodes = false;
+
+	for (struct slice rest = r->text; take_cluster_check(r, &rest, &nodes); vec_clear(&nodes)) {
+		VEC_EACH(n, &nodes) {
+			table_add(&view.index, slice_hash(n->id), (uint32_t)view.all.len);
+			vec_push(&view.all, (struct redis_node){
+									.id = n->id,
+									.address = n->address,
+									.flags = n->flags,
+									.master = n->master,
+									.slots = n->slots,
+									.nslots = n->nslots,
+									.where = n->where,
+									.machine = NOTHING,
+									.is_connected = true,
+								});
+		}
+		finish_view(&view);
+		has_nodes = true;
+	}
+	if (!has_nodes)
+		report_error(r, slice_before(r->text, "\n"), "%s", kind_subtext(r, "refused", "info"));
+	vec_free(&view.all);
+	inv_add_dependency(r, "masters", "down");
+}
+
 /* ---- rows of Sentinel ---- */
 
 /*
@@ -629,14 +660,22 @@ static void join_sentinel_rows(struct reader *r)
 
 static const struct export_shape redis_shapes[] = {
 	{.name = "nodes", .fits = is_cluster_node_line, .read = read_cluster_nodes},
-	{.name = "info", .marks = {"^cluster_state:", "^>>> Performing Cluster Check",
-	                           "^slots:* slots) ", "* -> * keys | * slots | "}},
+	{.name = "check",
+     .fits = is_checked_node_line,
+     .read = read_cluster_check,
+     .marks = {"^>>> Performing Cluster Check", "^slots:* slots) ", "* -> * keys | * slots | "}},
+	{.name = "info", .marks = {"^cluster_state:"}},
 	{.name = "info", .marks = {"1) \"slots\"", "1# \"slots\"", "^1) 1) (integer) "}},
-	{.name = "sentinel", .form = FORM_JSON, .read = read_sentinel_json,
-	 .marks = {"[].name [].runid [].flags"}},
+	{.name = "sentinel",
+     .form = FORM_JSON,
+     .read = read_sentinel_json,
+     .marks = {"[].name [].runid [].flags"}},
 	/* many replies have an ID in a line of its own; read_sentinel_text() refuses all others */
-	{.name = "sentinel-text", .marks = {"^runid", "\"runid\""}, .fits = is_node_id,
-	 .single_words = true, .read = read_sentinel_text},
+	{.name = "sentinel-text",
+     .marks = {"^runid", "\"runid\""},
+     .fits = is_node_id,
+     .single_words = true,
+     .read = read_sentinel_text},
 	{.name = "replication", .marks = {"^connected_slaves:"}},
 	{.name = NULL},
 };

@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: Redis
 tools: "redis-cli valkey-cli"
+filters: "sentinel master *|cluster replicas *|cluster slaves *"
 about: shards of Redis Cluster, and primaries with their replicas from Sentinel; also Valkey and KeyDB
 system: redis-cluster
 sentinel: redis-sentinel
@@ -14,6 +15,7 @@ down: "fail|o_down"
 states: "redis-cli -h HOST CLUSTER NODES; with Sentinel, SENTINEL MASTERS and SENTINEL REPLICAS NAME"
 idle_members: "yes"
 shapes:
+  check: redis-cli --cluster check
   nodes: CLUSTER NODES
   sentinel: SENTINEL MASTERS or REPLICAS
   sentinel-text: SENTINEL MASTERS or REPLICAS

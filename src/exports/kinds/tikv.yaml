@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: TiKV
 tools: "pd-ctl tiup"
+filters: "region [0-9a-z]*|store [0-9]*|--state*|*/regions/[a-z]*"
+not_filters: "region scan|* 2>*"
 about: stores with their labels, regions with their peers, and the members of PD
 system: tikv
 placement: pd

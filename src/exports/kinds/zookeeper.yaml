@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: ZooKeeper
 tools: "zkServer zkCli"
+not_filters: "grep *server|grep *server*.|grep -[Ei] *server|grep mode*"
 about: the servers of an ensemble, and which were down
 system: zookeeper
 states: curl -sS gopher://HOST:2181/_srvr > state-HOST.txt, for each server

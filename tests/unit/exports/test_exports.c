@@ -215,6 +215,7 @@ static const struct {
 	{"import-glusterfs/volumes.txt"},
 	{"import-glusterfs/peers.txt", true, 1},
 	{"import-redis/nodes.txt", true},
+	{"import-redis-down/check.txt"},
 	{"import-redis-down/minority.txt", true},
 	{"import-redis-down/majority.txt", true},
 	{"import-redis-sentinel/masters.txt"},
