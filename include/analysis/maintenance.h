@@ -46,7 +46,7 @@ struct maintenance_question {
 	uint32_t headroom;
 	const struct protection *only; /* NULL: all harm counts */
 	bool needs_settled; /* every member must be up and have caught up */
-	bool has_unasked_members; /* of a live cluster, so that can't be confirmed */
+	bool has_unasked_members;                 /* of a live cluster, so that can't be confirmed */
 	struct work_limit *work_limit;            /* can end the search for suggestions; or NULL */
 	/*
 	 * Returns whether the pods that the step evicts certainly have room elsewhere; or NULL. It is

@@ -92,25 +92,26 @@ enum found_flags {
 	/* its name is a host name: a domain suffix that all hosts share is removed */
 	FOUND_HOSTNAME = 16,
 	FOUND_HAS_REPLICAS = 32, /* has replicas */
-	FOUND_MERGED = 64,    /* final: merged into another machine, or only the host of others */
+	FOUND_MERGED = 64,       /* final: merged into another machine, or only the host of others */
 	/* an export shows that it is what the kind calls a machine: see `unconfirmed_name` */
 	FOUND_CONFIRMED = 128,
 	/* its name is an address; the port is removed if the host has no other member */
 	FOUND_ADDRESS = 256,
-	FOUND_IS_HOST = 512, /* it is a domain of the host level itself, not below one */
+	FOUND_IS_HOST = 512,   /* it is a domain of the host level itself, not below one */
 	FOUND_CAN_HOST = 1024, /* in a list of machines that can run replicas of other systems */
 	FOUND_IN_LOCATED_EXPORT = 2048, /* in an export that has locations */
-	FOUND_UNKNOWN_LEVEL = 4096, /* final: a level of its location is unknown */
-	FOUND_UNASSIGNED = 8192, /* not a machine: it represents all lost ones */
+	FOUND_UNKNOWN_LEVEL = 4096,     /* final: a level of its location is unknown */
+	FOUND_UNASSIGNED = 8192,        /* not a machine: it represents all lost ones */
 	/* another machine has all that exports say about it; set together with FOUND_MERGED */
 	FOUND_FORGOTTEN = 16384,
 	/* only earlier exports have it: see import_options.earlier */
 	FOUND_MISSING = 32768,
-	FOUND_UNCLEAR = 1 << 16, /* an export has no known word for its state */
+	FOUND_UNCLEAR = 1 << 16,     /* an export has no known word for its state */
 	FOUND_PLACEHOLDER = 1 << 17, /* it stands for a member that no export lists */
-	FOUND_POD = 1 << 18, /* final: it is a pod on its host */
+	FOUND_POD = 1 << 18,         /* final: it is a pod on its host */
 	/* it is missing in a list of all that are up, but another process on it is up */
 	FOUND_DISPUTED = 1 << 19,
+	FOUND_NAMELESS = 1 << 20, /* its real name is unknown for now, so it isn't remembered */
 };
 
 struct kind;
@@ -294,6 +295,8 @@ bool inventory_finish(struct inventory *inv);
 void inventory_report_unknown_states(const struct inventory *inv,
                                      const struct inventory *const *all, size_t n,
                                      struct diag_list *diags);
+/* Returns whether a server has answered as a member, or any machine has its address. */
+bool inventory_knows_server(struct inventory *inv, const char *server);
 /* Removes the doubts about a parameter of a service, because its value is known now. */
 void inventory_settle_value(struct inventory *inv, uint32_t service, const char *key);
 /*

@@ -16,6 +16,9 @@ struct live_outputs {
 	const char *kind; /* of the answers; NULL for a command that the user wrote */
 	const struct live_answer *answers;
 	size_t nanswers;
+	/* for servers that the exports call otherwise: the addresses and names of each, as words */
+	const struct live_answer *lookups;
+	size_t nlookups;
 	/* the finished import of the same commands, a moment earlier; or NULL */
 	const struct inventory *first_sample;
 	/* hosts that the question names: each is a machine, even if no output has it */

@@ -25,7 +25,10 @@ struct imported {
 	struct imported_name { const char *name, *domain; } *names;
 	uint32_t nnames;
 	/* as in struct found_machine, with a reference to the domain of each */
-	struct imported_member { const char *domain, *lag, *contact; bool is_unasked; } *members_seen;
+	struct imported_member {
+		const char *domain, *lag, *contact;
+		bool is_unasked;
+	} * members_seen;
 	uint32_t nmembers_seen;
 	const char *kind;           /* of the first export */
 	const char *const *trusted; /* see struct inventory */

@@ -21,7 +21,9 @@ struct seen_member {
 };
 
 /* What replaces PRIMARY, REPLICA and NAME in the command for a handover. Each can be NULL. */
-struct handover_parties { const char *leader, *successor, *shard; };
+struct handover_parties {
+	const char *leader, *successor, *shard;
+};
 
 /* The cluster that was just asked. */
 struct live_source {
@@ -49,7 +51,7 @@ struct can_report {
 	const struct live_source *live;  /* NULL for files */
 	const struct seen_member *members;
 	size_t nmembers;
-	const char *const *trusted;      /* what is assumed where exports show no positions */
+	const char *const *trusted; /* what is assumed where exports show no positions */
 	size_t ntrusted;
 	struct old_export oldest;
 	const struct node_fact *node_facts; /* from exports of Kubernetes */

@@ -7,15 +7,18 @@
 /*
  * The options apply only with, or only without, one of the others. Lists are separated by spaces.
  */
-static const struct option_rule { const char *commands, *options, *with, *without; } rules[] = {
+static const struct option_rule { const char *commands, *options, *with, *without;
+} rules[] = {
 	{"connect watch", "fail-on", .with = "once"},
 	{"can watch", "timeout", .with = "connect"},
 	{"connect import", "force", .with = "output"},
 	{"connect watch", "every ascii no-mouse", .without = "once output"},
 	{"connect", "once fail-on", .without = "output"},
 	{"connect can", "once output force keep every wait forget timeout", .without = "dry-run"},
-	{"import", "topology from level only except survive service per as-of-now proposed refer nodes "
-	           "output force strict format", .without = "how"},
+	{"import",
+     "topology from level only except survive service per as-of-now proposed refer nodes "
+     "output force strict format",
+     .without = "how"},
 };
 
 /* These choose the cluster or the state that an answer is about. */

@@ -129,8 +129,8 @@ void read_member_answer(struct reader *r, const char *server, struct slice text)
 	struct member_report report = {.machine = NOTHING, .server = server};
 	const struct slice whole = slice_strip(text, " \t\r\n\"");
 
-	report.position =
-		read_position(r, declared_value(r, text, "applied"), declared_value(r, text, "end"));
+	report.position = read_position(r, declared_value(r, text, "applied"),
+	                                declared_value(r, text, "end"));
 	report.position.sample = 0;
 	/* anything else is an error, or comes from a proxy, a client agent or a sentinel */
 	report.is_own = read_readiness(r, text, &report.state);

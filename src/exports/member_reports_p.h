@@ -36,7 +36,7 @@ struct member_report {
 	bool is_delayed;    /* on purpose, so its position doesn't matter */
 	enum member_state state;
 	struct log_position position;
-	uint64_t lag;       /* if the output states one instead of a position */
+	uint64_t lag; /* if the output states one instead of a position */
 
 	const struct kind *kind; /* set by inv_report_member(), as is `server` if the file names it */
 	const char *server;      /* the address that was asked, or NULL */

@@ -140,12 +140,24 @@ ONE_MISSING = Reply(TOPICS, "", topic("orders", [1, 2, 3], [1, 2], 1)), Reply(BR
 case("host-is-down", "only brokers that are up have a host", "can drain b3 --connect 'kafka b1 b2 b3'", 3, *ONE_MISSING, text=("which member b3 is",))
 case("host-is-wrong", "other names are still mistakes", "can drain b4 --connect 'kafka b1 b2 b3'", 2, *ONE_MISSING)
 
+BY_ADDRESS = ZK._replace(out=ZK.out.replace("=z", "=10.0.0.")), *at_rest(ZOOKEEPER)
+RESOLVED = [Reply("getent", f"ahosts z{n}", f"10.0.0.{n} STREAM z{n}\n10.0.0.{n} DGRAM\n") for n in MEMBERS]
+case("resolved", "the cluster knows only addresses", ZOOKEEPER.run() + " --settled", 0, *RESOLVED, *BY_ADDRESS, text=("yes: 10.0.0.2",))
+case("resolved-behind", "the positions belong to these members", ZOOKEEPER.run(), 1, ZOOKEEPER.answer(3, 7), *RESOLVED, *BY_ADDRESS, text=("10.0.0.3 lacks 43",))
+case("round-robin", "any of them can have answered", ZOOKEEPER.run() + " --settled", 1,
+     Reply("getent", "z3", RESOLVED[2].out + RESOLVED[0].out), *RESOLVED, *BY_ADDRESS, text=("10.0.0.3 didn't answer for itself",))
+case("whole-host", "the master is on the same host as the replica that answered", REDIS.run(2, 3), 1,
+     Reply("redis-cli", "NODES", REDIS_NODES.replace("10.0.0.1:6379", "10.0.0.2:7000")), *at_rest(REDIS), text=("no: 10.0.0.2 can't",))
+
 # ---- positions ----
 
 ETCD = "can drain n2 --connect etcd --settled"
 case("etcd-few-entries", "they can be large", ETCD, 1, LIST, Reply("etcdctl", "status", etcd_status(1, 2, 3, index={3: 899999})), text=("n3 lacks 1 log entry",))
 case("etcd-busy", "no number of entries is too many", ETCD, 0, LIST,
      Reply("etcdctl", "status", etcd_status(1, 2, 3, index={3: 800000}), later=etcd_status(1, 2, 3, index={1: 990000})))
+case("etcd-new-member", "until it starts, it has no name to remember", ETCD + " --wait 30s", 0,
+     Reply("etcdctl", "status", etcd_status(1, 2, 3)), LIST._replace(out=json.dumps({**json.loads(LIST.out), "members": [
+         *json.loads(LIST.out)["members"], {"ID": 99, "peerURLs": ["http://10.0.0.4:2380"]}]}), later=LIST.out), text=("already down: +member-63",))
 case("new-epoch", "a new leader's Zxid has no transaction", ZOOKEEPER.run() + " --settled", 0, ZOOKEEPER.answer(1, 1 << 32), *at_rest(ZOOKEEPER))
 DELAYED = postgres_rows(3, 1, "1h"), *at_rest(POSTGRES)
 case("delayed", "it blocks nothing", POSTGRES.run() + " --settled", 0, *DELAYED)

@@ -60,7 +60,7 @@ def lag_etcd(text: str) -> Iterator[str]:
     _, rows, _ = split_json(text)
     for behind in rows:
         if behind["Status"]["leader"] != behind["Status"]["header"]["member_id"]:
-            yield json.dumps([row if row is behind else {**row, "Status": {**row["Status"], "raftIndex": FAR}} for row in rows])
+            yield json.dumps([row if row is behind else {**row, "Status": {**row["Status"], "raftIndex": FAR, "raftAppliedIndex": FAR}} for row in rows])
 
 
 def lag_vault(text: str) -> Iterator[str]:

@@ -151,7 +151,8 @@ void hand_over_leaders(const struct maintenance *x, const harmed_list *harmed, s
 	state_bring_back(s, places.at, (uint32_t)places.len);
 }
 
-static void add_handover(const struct maintenance *x, uint32_t shard, struct maintenance_answer *ret)
+static void add_handover(const struct maintenance *x, uint32_t shard,
+                         struct maintenance_answer *ret)
 {
 	const uint32_t service = model_service_of(x->m, shard);
 
@@ -160,11 +161,14 @@ static void add_handover(const struct maintenance *x, uint32_t shard, struct mai
 			h->shards++;
 			return;
 		}
-	vec_push(&ret->handovers, (struct leader_handover){
-		.service = service, .shards = 1, .first = shard,
-		.leader = shard_places(x->m, shard)[state_outcome(x->settled, shard)->leader],
-		.successor = find_successor(x, shard),
-	});
+	vec_push(&ret->handovers,
+	         (struct leader_handover){
+				 .service = service,
+				 .shards = 1,
+				 .first = shard,
+				 .leader = shard_places(x->m, shard)[state_outcome(x->settled, shard)->leader],
+				 .successor = find_successor(x, shard),
+			 });
 }
 
 void find_handovers(struct maintenance *x, struct maintenance_answer *ret)

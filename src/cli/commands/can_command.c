@@ -28,29 +28,31 @@
 
 static const struct option_row can_options[] = {
 	FORMAT_ROW,
-	OPTION_ROW('n', "headroom", OPTION_NUMBER, headroom, .argument = "N",
-	           .most = MAINTENANCE_MAX_HEADROOM,
-	           .help = "number of further failures, 0 to 8, that every shard must survive as it does "
-	                   "now (default: 0)"),
-	OPTION_ROW('p', "pause", OPTION_TIME, pause, .argument = "TIME",
-	           .help = "accept pauses of writes up to this long (default: the service's rto, else less than 10s)"),
+	OPTION_ROW(
+		'n', "headroom", OPTION_NUMBER, headroom, .argument = "N", .most = MAINTENANCE_MAX_HEADROOM,
+		.help = "number of further failures, 0 to 8, that every shard must survive as it does "
+				"now (default: 0)"),
+	OPTION_ROW(
+		'p', "pause", OPTION_TIME, pause, .argument = "TIME",
+		.help =
+			"accept pauses of writes up to this long (default: the service's rto, else less than 10s)"),
 	OPTION_ROW('w', "wait", OPTION_TIME, wait, .argument = "TIME",
-	           .help = "retry until the answer is yes, with this timeout"),
+               .help = "retry until the answer is yes, with this timeout"),
 	OPTION_ROW(0, "settled", OPTION_FLAG, settled,
-	           .help = "say yes only if every member is up and has caught up"),
+               .help = "say yes only if every member is up and has caught up"),
 	LOAD_ROW,
 	CONNECT_ROW,
 	VIA_ROW,
 	TIMEOUT_ROW,
 	OPTION_ROW(0, "dry-run", OPTION_FLAG, dry_run,
-	           .help = "with --connect: print the commands without running them"),
+               .help = "with --connect: print the commands without running them"),
 	FORGET_ROW,
 	AFTER_ROW,
 	MAY_STOP_ROW,
 	ASSUME_ROW,
 	TOPOLOGY_ROW,
 	OPTION_ROW(0, "verbose", OPTION_FLAG, verbose,
-	           .help = "show every row, the reasons, and where leaders move"),
+               .help = "show every row, the reasons, and where leaders move"),
 	COLOUR_ROW,
 	OPTIONS_END,
 };
@@ -249,17 +251,26 @@ static int answer(const struct invocation *in, struct command_input *s)
 	}
 	maintenance_check(&q, &a);
 	list_node_facts(s, &facts);
-	print_answer(in, s->out, &(struct can_report){
-		.file = s->source.name, .question = &q, .answer = &a, .now = s->now,
-		.detail = in->set.verbose ? DETAIL_ALL : DETAIL_DECISIVE,
-		.members = members.at, .nmembers = members.len, .live = in->set.live ? &live : NULL,
-		.trusted = s->imported.trusted, .ntrusted = s->imported.ntrusted,
-		.oldest = in->set.outputs_directory ? (struct old_export){0} : find_old_export(&s->source),
-		.node_facts = facts.at, .nnode_facts = facts.len,
-		.look = look_of_output(in->set.colour),
-		.from_exports = s->imported.any && !s->imported.manifests,
-		.several_files = s->imported.any && source_nfiles(&s->source) > 2,
-	});
+	print_answer(in, s->out,
+	             &(struct can_report){
+					 .file = s->source.name,
+					 .question = &q,
+					 .answer = &a,
+					 .now = s->now,
+					 .detail = in->set.verbose ? DETAIL_ALL : DETAIL_DECISIVE,
+					 .members = members.at,
+					 .nmembers = members.len,
+					 .live = in->set.live ? &live : NULL,
+					 .trusted = s->imported.trusted,
+					 .ntrusted = s->imported.ntrusted,
+					 .oldest = in->set.outputs_directory ? (struct old_export){0} :
+	                                                       find_old_export(&s->source),
+					 .node_facts = facts.at,
+					 .nnode_facts = facts.len,
+					 .look = look_of_output(in->set.colour),
+					 .from_exports = s->imported.any && !s->imported.manifests,
+					 .several_files = s->imported.any && source_nfiles(&s->source) > 2,
+				 });
 	if (a.allowed)
 		return EXIT_OK;
 	return in->set.outputs_directory && is_output_incomplete(&a) ? EXIT_IO : EXIT_FINDINGS;

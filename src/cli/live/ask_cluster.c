@@ -4,14 +4,14 @@
 #include <string.h>
 
 #include "cli/command_input_p.h"
+#include "cli/live/host_lookups_p.h"
 #include "cli/live/known_members_p.h"
 #include "cli/live/live_cluster_p.h"
 #include "cli/read_files_p.h"
 #include "imports/from_exports.h"
 
-/* Imports the outputs only for their positions. The import of the second sample reports errors. */
-static void import_first_sample(const struct options *set, const word_list *paths,
-                                struct exports *e)
+/* Imports the outputs only for their names and positions. The final import reports errors. */
+static void import_sample(const struct options *set, const word_list *paths, struct exports *e)
 {
 	VEC_EACH(path, paths) {
 		struct source file;
@@ -27,20 +27,32 @@ static void import_first_sample(const struct options *set, const word_list *path
 static void list_asked_hosts(const struct invocation *in, struct connection *c, word_list *ret)
 {
 	struct arena *a = &c->given.arena;
-	CLEANUP(vec_release) word_list names = {0};
+	CLEANUP(vec_release) word_list servers = {0};
 
-	VEC_EACH(contact, &c->contacts) {
-		for (const char *at = *contact; *at; at += strspn(at, ",")) {
-			const char *address = arena_strndup(a, at, strcspn(at, ","));
-
-			vec_push(&names, address);
-			vec_push(&names, read_address(a, address).host);
-			at += strlen(address);
-		}
-	}
+	list_named_servers(c, &servers);
 	ARRAY_EACH(word, in->words, in->nbefore)
-		if (list_has(&names, *word))
-			vec_push(ret, *word);
+		VEC_EACH(server, &servers)
+			if (!strcmp(*server, *word) || !strcmp(read_address(a, *server).host, *word))
+				vec_push(ret, *word);
+}
+
+static void read_answers(struct live_cluster *live, const struct import_poller *l)
+{
+	struct arena *a = &live->connection->given.arena;
+
+	live->outputs.answers = import_poller_answers(l, a, &live->outputs.nanswers);
+}
+
+/* Imports the first outputs, and again if only a lookup shows whose answers they are. */
+static void take_first_sample(const struct options *set, const word_list *paths, struct exports *e)
+{
+	import_sample(set, paths, e);
+	look_up_unknown_hosts(set->live->connection, &e->inv, &set->live->outputs);
+	if (!set->live->outputs.nlookups)
+		return;
+	exports_end(e);
+	begin_exports(e, set);
+	import_sample(set, paths, e);
 }
 
 static int answer_for_outputs(struct invocation in, struct connection *c, struct import_poller *l)
@@ -59,15 +71,16 @@ static int answer_for_outputs(struct invocation in, struct connection *c, struct
 	in.set.live = &live;
 	import_poller_set_options(l, &in.set);
 	import_poller_add_outputs(l, &words);
-	import_poller_read_answers(l, &c->given.arena, &live.outputs);
+	read_answers(&live, l);
 	begin_exports(&first, &in.set);
+	list_asked_hosts(&in, c, &hosts);
+	if (hosts.len || import_poller_has_positions(l))
+		take_first_sample(&in.set, &words, &first);
 	if (import_poller_has_positions(l)) {
-		import_first_sample(&in.set, &words, &first);
 		import_poller_sample_again(l);
-		import_poller_read_answers(l, &c->given.arena, &live.outputs);
+		read_answers(&live, l);
 		live.outputs.first_sample = &first.inv;
 	}
-	list_asked_hosts(&in, c, &hosts);
 	live.outputs.hosts = hosts.at;
 	live.outputs.nhosts = hosts.len;
 	ARRAY_EACH(word, in.words, in.nbefore)
@@ -81,10 +94,16 @@ static int run_commands(const struct invocation *in, struct connection *c, bool 
 {
 	struct import_poller *l;
 	int status = import_poller_begin(&l, &(struct import_poller_options){
-		.runs = c->runs.at, .nruns = c->runs.len, .kind = c->kind, .elsewhere = c->elsewhere,
-		.partial = in->set.connect != NULL, .timeout = c->timeout, .quiet = is_repeated,
-		.deadline = in->set.waiting ? in->set.waiting->end : 0, .known = in->set.known,
-	});
+											 .runs = c->runs.at,
+											 .nruns = c->runs.len,
+											 .kind = c->kind,
+											 .elsewhere = c->elsewhere,
+											 .partial = in->set.connect != NULL,
+											 .timeout = c->timeout,
+											 .quiet = is_repeated,
+											 .deadline = in->set.waiting ? in->set.waiting->end : 0,
+											 .known = in->set.known,
+										 });
 
 	if (status != EXIT_OK)
 		return status;

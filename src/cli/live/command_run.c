@@ -50,7 +50,9 @@ static bool start_step(struct command_run *run, const struct poll_round *round)
 	const int errors = open_output(run->errors_path, false);
 	const struct program program = {
 		.words = part_steps_words(&run->steps, variant_of_run(run)),
-		.in = -1, .out = out, .errors = run->command->messages ? out : errors,
+		.in = -1,
+		.out = out,
+		.errors = run->command->messages ? out : errors,
 		.apart = !round->is_awaited,
 	};
 
@@ -163,7 +165,8 @@ void command_run_begin(struct command_run *run, const struct poll_round *round)
 	                     errno != ENOSPC;
 
 	if (errno == ENOENT && round->options->elsewhere)
-		sb_addf(&why, "'%s' is not installed here. %s", program_of_run(run), round->options->elsewhere);
+		sb_addf(&why, "'%s' is not installed here. %s", program_of_run(run),
+		        round->options->elsewhere);
 	else
 		sb_addf(&why, "can't run '%s': %s", program_of_run(run), strerror(errno));
 	fail_variant(run, round, sb_text(&why), missing);
@@ -380,7 +383,8 @@ static void stop_late_command(struct command_run *run, const struct poll_round *
 	const bool is_late_server = server && has_short_timeout(run, round);
 
 	if (is_late_server)
-		sb_addf(&why, "'%s' got no answer from %s within %.3g s (see --timeout)", program, server, limit);
+		sb_addf(&why, "'%s' got no answer from %s within %.3g s (see --timeout)", program, server,
+		        limit);
 	else if (deadline > 0 && monotonic_now() >= deadline)
 		sb_addf(&why, "'%s' was stopped, because the time of --wait has passed", program);
 	else

@@ -25,19 +25,19 @@ struct command_run {
 
 	/* the result of the last run */
 	bool has_output;
-	bool has_failed;          /* it can have an output anyway */
-	bool is_missing;          /* the only failure is that a program isn't there */
-	bool was_refused;         /* the cluster doesn't support or permit a variant */
-	struct strbuf why;        /* the first failure of its variants */
-	struct strbuf warning;    /* a failure that didn't prevent its output */
+	bool has_failed;                        /* it can have an output anyway */
+	bool is_missing;                        /* the only failure is that a program isn't there */
+	bool was_refused;                       /* the cluster doesn't support or permit a variant */
+	struct strbuf why;                      /* the first failure of its variants */
+	struct strbuf warning;                  /* a failure that didn't prevent its output */
 	word_list failed_servers, late_servers; /* the latter were stopped at the timeout */
 	bool was_stopped;
-	double took;              /* seconds, if it has an output */
+	double took; /* seconds, if it has an output */
 
 	/* while it runs */
 	struct process process;
 	struct part_steps steps;
-	size_t tried;             /* number of variants that failed */
+	size_t tried;                     /* number of variants that failed */
 	double step_start, variant_start; /* from monotonic_now */
 };
 

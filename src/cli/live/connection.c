@@ -147,15 +147,18 @@ static bool add_command(struct filling *f, const struct export_command *e,
 		return false;
 	}
 	f->missing = NULL;
-	vec_push(runs, (struct polled_command){
-		.name = output_name_for(f, e->file, servers),
-		.line = arena_strdup(a, e->line), .messages = e->messages, .once = e->once,
-		.runs_twice = e->runs_twice,
-		.is_for_each = strstr(e->file, HOST) && (f->servers.len > 1 || e->is_question),
-		.failure_rule = failure_rule_of(e),
-		.variants = arena_copy(a, variants.at, variants.len * sizeof(*variants.at)),
-		.nvariants = variants.len,
-	});
+	vec_push(runs,
+	         (struct polled_command){
+				 .name = output_name_for(f, e->file, servers),
+				 .line = arena_strdup(a, e->line),
+				 .messages = e->messages,
+				 .once = e->once,
+				 .runs_twice = e->runs_twice,
+				 .is_for_each = strstr(e->file, HOST) && (f->servers.len > 1 || e->is_question),
+				 .failure_rule = failure_rule_of(e),
+				 .variants = arena_copy(a, variants.at, variants.len * sizeof(*variants.at)),
+				 .nvariants = variants.len,
+			 });
 	return true;
 }
 
@@ -312,8 +315,8 @@ static int check_unused(struct filling *f, const char *program)
 		if (strchr(f->servers.at[i].address, '@'))
 			return report_usage_error(
 				"'%s' takes no user or password in an address; write '%s', and set them in its "
-				"configuration or in options after '--'", program,
-				f->servers.at[i].name);
+				"configuration or in options after '--'",
+				program, f->servers.at[i].name);
 	if (f->options.len && !f->options_used)
 		return report_usage_error("the options after '--' are for '%s', but '%s' is used", f->tool,
 		                          program);
@@ -339,7 +342,8 @@ static int fill_in(struct filling *f, bool asks_members, polled_list *runs)
 	for (size_t i = 0; i < f->options.len; i++) {
 		const char *word = f->options.at[i];
 
-		if (*word == '-' || (i && *f->options.at[i - 1] == '-' && !strchr(f->options.at[i - 1], '=')))
+		if (*word == '-' ||
+		    (i && *f->options.at[i - 1] == '-' && !strchr(f->options.at[i - 1], '=')))
 			continue;
 		if (i || strpbrk(word, ":=")) /* it can be a password */
 			return report_usage_error("only options can follow '--', and word %zu after it is none",
@@ -374,14 +378,15 @@ static int read_system(struct filling *f)
 		return report_usage_error("connect to what? For example: faultline connect kubernetes");
 	if (!export_commands_read(name, &f->system)) {
 		export_kind_exists(name, &near);
-		return report_argument_error(near ? "unknown system '%s'; did you mean '%s'?" :
-		                             "unknown system '%s'; run 'faultline import' to list them",
+		return report_argument_error(near ?
+		                                 "unknown system '%s'; did you mean '%s'?" :
+		                                 "unknown system '%s'; run 'faultline import' to list them",
 		                             name, near);
 	}
 	if (!f->system.all.len)
 		return report_argument_error(
-			"'%s' is not a system to connect to; 'faultline import --how %s' shows how to use it", name,
-			name);
+			"'%s' is not a system to connect to; 'faultline import --how %s' shows how to use it",
+			name, name);
 	return EXIT_OK;
 }
 
@@ -431,9 +436,8 @@ int connection_open(struct connection *ret, const struct invocation *in, bool as
 	if (in->set.timeout.text)
 		ret->timeout = duration_seconds(in->set.timeout.value);
 	if (!in->set.via)
-		ret->elsewhere =
-			"Where it is, use --via 'ssh HOST', --via 'docker exec NAME' or --via "
-			"'kubectl exec POD --'";
+		ret->elsewhere = "Where it is, use --via 'ssh HOST', --via 'docker exec NAME' or --via "
+						 "'kubectl exec POD --'";
 	return EXIT_OK;
 }
 

@@ -14,8 +14,8 @@
 #define DEFAULT_HOST "localhost"
 
 const struct capital_word capital_words[CAPITAL_WORDS] = {
-	{"KEYSPACE", false}, {"ALIAS", false}, {"DB", false}, {"NAME", false}, {"USER", false},
-	{"PASSWORD", true}, {"TOKEN", true},
+	{"KEYSPACE", false}, {"ALIAS", false},   {"DB", false},   {"NAME", false},
+	{"USER", false},     {"PASSWORD", true}, {"TOKEN", true},
 };
 
 /* ---- addresses ---- */
@@ -112,7 +112,8 @@ static void add_filled(struct filling *f, const word_list *from, size_t first, s
 {
 	for (size_t i = first; i < end; i++) {
 		const char *port = server->address && !strcmp(from->at[i], HOST) ?
-		                       read_address(&f->arena, server->address).port : NULL;
+		                       read_address(&f->arena, server->address).port :
+		                       NULL;
 
 		vec_push(ret, filled(f, from->at[i], server, shown));
 		if (!port)

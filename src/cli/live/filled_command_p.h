@@ -9,11 +9,17 @@
 #define HOST "HOST"
 
 /* Words in capitals that are replaced by WORD=VALUE. An address replaces HOST. */
-struct capital_word { const char *name; bool secret; };
+struct capital_word {
+	const char *name;
+	bool secret;
+};
 enum { CAPITAL_WORDS = 7 };
 extern const struct capital_word capital_words[CAPITAL_WORDS];
 
-struct given_value { const char *text; bool used; };
+struct given_value {
+	const char *text;
+	bool used;
+};
 
 struct server {
 	const char *address;
@@ -24,18 +30,18 @@ extern const struct server no_server; /* the tool's own configuration, or localh
 
 /* What the user gave, and which parts of it the commands have used so far. */
 struct filling {
-	struct arena arena;   /* owns all results */
-	word_list words;      /* SYSTEM [ADDRESS]... [WORD=VALUE]... */
-	word_list options;    /* for `tool` */
+	struct arena arena;    /* owns all results */
+	word_list words;       /* SYSTEM [ADDRESS]... [WORD=VALUE]... */
+	word_list options;     /* for `tool` */
 	size_t ninner_options; /* the first of these are a part of --connect */
 	struct export_commands system;
 	struct given_value values[CAPITAL_WORDS];
 	VEC(struct server) servers;
 	struct via via;
-	const char *tool;     /* the program that gets the options */
+	const char *tool; /* the program that gets the options */
 
 	bool address_used;
-	bool user_used;       /* an address is a part of a URL, which can have a user */
+	bool user_used;          /* an address is a part of a URL, which can have a user */
 	bool whole_address_used; /* by the system's own tools, not only its host by another one's */
 	bool options_used;
 	const char *missing;  /* the first placeholder without a value */

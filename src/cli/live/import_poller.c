@@ -23,10 +23,10 @@
 #define MAX_AT_ONCE 8   /* commands; by default, sshd begins to refuse at 10 open logins */
 #define PAUSE_FACTOR 10 /* the pause after a slow round, as a multiple of the round */
 /* in seconds: */
-#define QUICK 0.02      /* most commands end in this time, and then the next one starts */
-#define A_MOMENT 1      /* between two samples, and until a command has asked for a password */
-#define NOTICE_AFTER 7  /* when the first round names the command that it waits for */
-#define SLOW_ROUND 10   /* if rounds usually take longer, the pause is longer, too */
+#define QUICK 0.02     /* most commands end in this time, and then the next one starts */
+#define A_MOMENT 1     /* between two samples, and until a command has asked for a password */
+#define NOTICE_AFTER 7 /* when the first round names the command that it waits for */
+#define SLOW_ROUND 10  /* if rounds usually take longer, the pause is longer, too */
 
 /* A command, and its output in the temporary directory. */
 struct poll_output {
@@ -43,6 +43,7 @@ struct failed_request { const char *server, *line; };
 
 struct import_poller {
 	struct import_poller_options options;
+	struct import_poller *outer; /* an idle one that began earlier, or NULL */
 	char *folder;
 	struct poll_output *outputs;  /* [options.nruns] */
 	struct poll_round round;
@@ -61,7 +62,7 @@ struct import_poller {
 	double work;                  /* seconds that the commands of this round took that worked */
 	word_list answered;           /* command lines that any server has answered */
 	VEC(struct failed_request) silent; /* servers that did not answer in this round */
-	word_list late;               /* those that reached the timeout, and aren't asked again */
+	word_list late;                    /* those that reached the timeout, and aren't asked again */
 	word_list reported;           /* those that were passed on: see report_silent_servers() */
 	struct failed_commands failed; /* in the last round; their texts are those of `options` */
 };
@@ -140,7 +141,7 @@ static void on_end(int sig)
 		if (p->pid)
 			kill(p->apart ? -p->pid : p->pid, sig);
 	}
-	if (l)
+	for (; l; l = l->outer)
 		remove_files(l);
 	raise(sig); /* the default action applies, because of SA_RESETHAND */
 }
@@ -150,6 +151,7 @@ static void clean_up_on_signals(struct import_poller *l)
 {
 	static const int ends[] = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
 
+	l->outer = unfinished;
 	unfinished = l;
 	for (size_t i = 0; i < COUNT_OF(ends); i++) {
 		struct sigaction end = {.sa_handler = on_end, .sa_flags = (int)SA_RESETHAND}, was;
@@ -223,7 +225,7 @@ static bool report_silent_servers(struct import_poller *l, bool ended)
 /* Keeps the first failure for the end of the round. A user who waits sees all. */
 static void report_failure(struct import_poller *l, const char *why)
 {
-	if (!*why || !strcmp(sb_text(&l->failure), why))
+	if (!*why || l->options.hides_failures || !strcmp(sb_text(&l->failure), why))
 		return;
 	if (!l->failure.len) {
 		sb_add(&l->failure, why);
@@ -266,7 +268,7 @@ static bool raises_doubt(const struct import_poller *l, size_t i)
 {
 	const struct polled_command *c = &l->options.runs[i];
 	const struct poll_output *o = &l->outputs[i];
-	const bool is_old = o->worked && !o->run.has_output; /* which would look like a current output */
+	const bool is_old = o->worked && !o->run.has_output; /* which would look current */
 
 	if (!o->run.has_failed)
 		return false;
@@ -301,9 +303,10 @@ static bool list_failed_commands(struct import_poller *l)
 		o->doubted = doubted;
 		if (doubted)
 			vec_push(&l->failed.all, (struct failed_command){
-				.name = path_file_name(variant->program), .kind = l->options.kind,
-				.run = variant->shown,
-			});
+										 .name = path_file_name(variant->program),
+										 .kind = l->options.kind,
+										 .run = variant->shown,
+									 });
 	}
 	return changed;
 }
@@ -460,7 +463,7 @@ static void start_run(struct import_poller *l, struct poll_output *o)
 {
 	const struct polled_command *c = o->run.command;
 
-	if (is_question(c) && !l->answered.len) /* no export has the members */
+	if (is_question(c) && l->failure.len && !l->answered.len) /* no export has the members */
 		o->is_due = false;
 	if (!o->is_due)
 		return;
@@ -564,7 +567,8 @@ static void await_round(struct import_poller *l, struct strbuf *trouble)
 		const bool is_slow = monotonic_now() > l->group_start + NOTICE_AFTER;
 
 		if (is_slow && noticed != l->group && !l->has_prompted) {
-			print_note("still waiting for '%s'; Ctrl-C ends this", path_file_name(c->variants->program));
+			print_note("still waiting for '%s'; Ctrl-C ends this",
+			           path_file_name(c->variants->program));
 			noticed = l->group;
 		}
 		continue_round(l, trouble);
@@ -660,13 +664,12 @@ void import_poller_add_outputs(const struct import_poller *l, word_list *ret)
 			vec_push(ret, l->outputs[i].current_path);
 }
 
-void import_poller_read_answers(const struct import_poller *l, struct arena *a,
-                                struct live_outputs *ret)
+const struct live_answer *import_poller_answers(const struct import_poller *l, struct arena *a,
+                                                size_t *ret_n)
 {
 	struct live_answer *answers = arena_alloc(a, l->options.nruns * sizeof(*answers));
 
-	ret->answers = answers;
-	ret->nanswers = 0;
+	*ret_n = 0;
 	ARRAY_EACH(o, l->outputs, l->options.nruns) {
 		CLEANUP(source_release) struct source output = {0};
 		const char *why;
@@ -675,11 +678,12 @@ void import_poller_read_answers(const struct import_poller *l, struct arena *a,
 			continue;
 		const bool has_text = o->run.has_output && read_named_file(&output, o->current_path, &why);
 
-		answers[ret->nanswers++] = (struct live_answer){
+		answers[(*ret_n)++] = (struct live_answer){
 			.server = variant_of_run(&o->run)->server,
 			.text = has_text ? arena_strndup(a, output.text, output.len) : NULL,
 		};
 	}
+	return answers;
 }
 
 const struct polled_variant *import_poller_working_variant(const struct import_poller *l)
@@ -702,7 +706,8 @@ void import_poller_end(struct import_poller *l)
 
 	for (size_t i = 0; i < n; i++)
 		command_run_release(&l->outputs[i].run);
-	unfinished = NULL;
+	if (unfinished == l)
+		unfinished = l->outer;
 	remove_files(l);
 	ARRAY_EACH(o, l->outputs, n)
 		free_all(o->current_path, o->run.output_path, o->run.errors_path);

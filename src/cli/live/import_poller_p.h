@@ -29,6 +29,7 @@ struct import_poller_options {
 	double timeout;           /* seconds for one of several servers to begin its answer */
 	double deadline;          /* from monotonic_now: when the first round stops a command; or 0 */
 	bool quiet;               /* the user has seen the commands, so they aren't printed */
+	bool hides_failures;      /* the caller can do without the outputs */
 	bool gentle;              /* wait longer after a round that took long */
 	struct known_members *known; /* learns which servers don't answer; or NULL */
 };
@@ -42,9 +43,9 @@ int import_poller_begin(struct import_poller **ret, const struct import_poller_o
 bool import_poller_has_positions(const struct import_poller *l);
 /* Runs these commands again, a second after the first round, and waits for them. */
 void import_poller_sample_again(struct import_poller *l);
-/* Sets the answers to the questions in `ret`. They belong to the arena. */
-void import_poller_read_answers(const struct import_poller *l, struct arena *a,
-                                struct live_outputs *ret);
+/* Returns the answers to the questions. They belong to the arena. */
+const struct live_answer *import_poller_answers(const struct import_poller *l, struct arena *a,
+                                                size_t *ret_n);
 /* Returns how the first command was run that has worked, or NULL. */
 const struct polled_variant *import_poller_working_variant(const struct import_poller *l);
 /* Adds the paths of the exports of all commands that have worked. */

@@ -19,7 +19,7 @@ struct polled_variant {
 	unsigned way;             /* variants with different numbers print the output differently */
 	const char *shown;        /* printed before it runs in the first round; or NULL */
 	const struct polled_parts *parts; /* run instead of `words` if the list works; or NULL */
-	const char *const *page;  /* prints a further page: its last "{}" is the offset; or NULL */
+	const char *const *page; /* prints a further page: its last "{}" is the offset; or NULL */
 };
 
 /* When a command can fail without a doubt about unseen shards. */
@@ -36,16 +36,16 @@ enum failure_rule {
 };
 
 struct polled_command {
-	const char *name;         /* of the output; NULL: that of the program */
+	const char *name; /* of the output; NULL: that of the program */
 	/* as --how prints it: commands with the same line ask different servers; or NULL */
 	const char *line;
 	/* the first one that works is used; the others have another program or server */
 	const struct polled_variant *variants;
 	size_t nvariants;
-	bool messages;            /* they are a part of the output */
-	bool once;                /* runs only in the first round */
-	bool runs_twice;          /* for import_poller_sample_again() */
-	bool is_for_each;         /* other commands with its line ask the other servers */
+	bool messages;    /* they are a part of the output */
+	bool once;        /* runs only in the first round */
+	bool runs_twice;  /* for import_poller_sample_again() */
+	bool is_for_each; /* other commands with its line ask the other servers */
 	enum failure_rule failure_rule;
 };
 typedef VEC(struct polled_command) polled_list;

@@ -145,7 +145,8 @@ static size_t length_of_command(const char *line)
 			quote = *at == quote ? '\0' : quote;
 		else if (*at == '\'' || *at == '"')
 			quote = *at;
-		else if (*at == ';' || !strncmp(at, " |", 2) || !strncmp(at, " >", 2) || !strncmp(at, " 2>", 3))
+		else if (*at == ';' || !strncmp(at, " |", 2) || !strncmp(at, " >", 2) ||
+		         !strncmp(at, " 2>", 3))
 			break;
 	}
 	return len;
@@ -195,8 +196,11 @@ static const char *aim_handover_step(const struct live_cluster *live, const char
                                      const struct handover_parties *parties)
 {
 	struct arena *a = &live->connection->given.arena;
-	const struct { const char *option, *contact; } members[] = {
-		{"-h PRIMARY", parties->leader}, {"-h REPLICA", parties->successor},
+	const struct {
+		const char *option, *contact;
+	} members[] = {
+		{"-h PRIMARY", parties->leader},
+		{"-h REPLICA", parties->successor},
 	};
 
 	if (has_open_placeholder(line))
@@ -207,7 +211,8 @@ static const char *aim_handover_step(const struct live_cluster *live, const char
 			continue;
 		if (!members[i].contact)
 			return NULL;
-		return aim_at_server(live, replaced(a, line, members[i].option, "-h " HOST), members[i].contact);
+		return aim_at_server(live, replaced(a, line, members[i].option, "-h " HOST),
+		                     members[i].contact);
 	}
 	return aim_at_server(live, line, live->worked->server);
 }
@@ -347,7 +352,8 @@ static const char *full_connect_option(struct filling *f, const char *cluster,
 	const char *all = arena_printf(a, "%s %s", cluster, joined_words(a, others.at, others.len));
 
 	if (f->ninner_options)
-		all = arena_printf(a, "%s -- %s", all, without_secrets(f, f->tool, f->options.at, f->ninner_options));
+		all = arena_printf(a, "%s -- %s", all,
+		                   without_secrets(f, f->tool, f->options.at, f->ninner_options));
 	return arena_printf(a, "--connect %s", quoted(a, all));
 }
 
@@ -355,7 +361,9 @@ struct live_source describe_live_source(struct live_cluster *live, const struct 
 {
 	struct filling *f = &live->connection->given;
 	struct live_source source = {
-		.server = live->worked->server, .aim = aim_command, .cluster = live,
+		.server = live->worked->server,
+		.aim = aim_command,
+		.cluster = live,
 	};
 	const char *cluster = imported->kind ? imported->kind : "";
 

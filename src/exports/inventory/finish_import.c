@@ -304,6 +304,7 @@ static void list_other_names(struct inventory *inv)
 		add_other_name(inv, domains[a->machine], a->name);
 	VEC_EACH(id, &w->printed_ids)
 		add_other_name(inv, domains[id->machine], id->name);
+	list_server_names(inv);
 }
 
 /* ---- outputs without machines ---- */

@@ -34,11 +34,11 @@ static void release_work(struct inventory_work *w)
 	free_all(w->machine_index.slots, w->number_index.slots, w->alias_index.slots,
 	         w->service_index.slots, w->shard_index.slots, w->shared_index.slots,
 	         w->shared_links.at, w->aliases.at, w->printed_ids.at, w->pods.at, w->pod_names.at,
-	         w->ordered_levels.at, w->replica_shards.at, w->notes.at,
-	         w->dependencies.at, w->needed_stores.at, w->disks.at, w->named_machines.at,
-	         w->service_kinds.at, w->memories.at, w->end_callbacks.at, w->sources.at, w->cleaned.at,
-	         w->answers.at, w->views.at, w->paged_lists.at, w->page_index.slots, w->reports.at,
-	         w->samples.at, w->sample_index.slots, w);
+	         w->ordered_levels.at, w->replica_shards.at, w->notes.at, w->dependencies.at,
+	         w->needed_stores.at, w->disks.at, w->named_machines.at, w->service_kinds.at,
+	         w->memories.at, w->end_callbacks.at, w->sources.at, w->cleaned.at, w->answers.at,
+	         w->views.at, w->paged_lists.at, w->page_index.slots, w->reports.at, w->samples.at,
+	         w->sample_index.slots, w);
 }
 
 void inventory_release(struct inventory *inv)
@@ -329,8 +329,8 @@ bool reader_of_kind(struct inventory *inv, const char *kind, struct reader *ret)
 
 		if (!kind || strcmp(o->kind->name, kind) != 0)
 			continue;
-		*ret = (struct reader){.inv = inv, .kind = o->kind, .shape = o->shape, .source = i,
-		                       .locator = o->locator};
+		*ret = (struct reader){
+			.inv = inv, .kind = o->kind, .shape = o->shape, .source = i, .locator = o->locator};
 		return true;
 	}
 	return false;

@@ -276,6 +276,7 @@ void doubt_disputes(struct inventory *inv);
 void choose_levels(struct inventory *inv);
 /* builds the tree of domains, and makes names unique */
 bool build_domains(struct inventory *inv);
+void list_server_names(struct inventory *inv); /* adds the user's to `other_names` */
 void find_disks(struct inventory *inv); /* sets the capacity and the use of domains */
 void resolve_shared_domains(struct inventory *inv); /* finds the members of shared domains */
 bool finish_shards(struct inventory *inv);

@@ -95,7 +95,9 @@ static bool is_saved(const struct inventory *inv, uint32_t shard)
 
 static bool is_machine_saved(const struct inventory *inv, uint32_t machine)
 {
-	return !(inv->machines.at[machine].flags & (FOUND_MERGED | FOUND_FORGOTTEN | FOUND_UNASSIGNED));
+	const unsigned unsaved = FOUND_MERGED | FOUND_FORGOTTEN | FOUND_UNASSIGNED | FOUND_NAMELESS;
+
+	return !(inv->machines.at[machine].flags & unsaved);
 }
 
 void save_members(struct inventory *inv)
@@ -280,7 +282,7 @@ static uint32_t find_by_address(const struct inventory *inv, const struct saved_
 static void restore_name(struct inventory *inv, uint32_t machine, const char *name)
 {
 	inv->machines.at[machine].name = arena_strdup(&inv->arena, name);
-	inv->machines.at[machine].flags &= ~(uint32_t)FOUND_ADDRESS;
+	inv->machines.at[machine].flags &= ~(uint32_t)(FOUND_ADDRESS | FOUND_NAMELESS);
 	table_add(&inv->work->machine_index, hash_bytes(name, strlen(name)), machine);
 }
 

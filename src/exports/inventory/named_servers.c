@@ -3,6 +3,7 @@
 
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
+#include "exports/text/lines_p.h"
 
 /* ---- servers that don't answer ---- */
 
@@ -23,7 +24,7 @@ static void add_unless_forgotten(const struct inventory *inv, machine_list *list
 		vec_push(list, machine);
 }
 
-void find_machines_at(struct inventory *inv, const char *server, machine_list *ret)
+static void find_as_written(struct inventory *inv, const char *server, machine_list *ret)
 {
 	struct slice address = host_of(slice_of(server));
 	const char *host = arena_strndup(&inv->arena, address.at, address.len);
@@ -43,11 +44,47 @@ void find_machines_at(struct inventory *inv, const char *server, machine_list *r
 			add_unless_forgotten(inv, ret, a->machine);
 }
 
+/* A name with the addresses of several members stands for none of them. */
+static void find_by_lookup(struct inventory *inv, const char *lookup, machine_list *ret)
+{
+	struct text_lines lines = lines_of(slice_of(lookup));
+	CLEANUP(vec_release) machine_list all = {0};
+
+	while (lines_next(&lines))
+		for (struct slice rest = lines.now, word; slice_word(&rest, &word);)
+			find_as_written(inv, arena_strndup(&inv->arena, word.at, word.len), &all);
+	VEC_EACH(machine, &all) {
+		const char *host = inv->machines.at[*machine].host;
+
+		if (*machine != *all.at && !(host && has_host(inv->machines.at[*all.at].host, host)))
+			return;
+	}
+	VEC_EACH(machine, &all)
+		vec_push(ret, *machine);
+}
+
+void find_machines_at(struct inventory *inv, const char *server, machine_list *ret)
+{
+	const struct live_outputs *live = inv->options.live;
+	const size_t before = ret->len;
+
+	find_as_written(inv, server, ret);
+	if (!live || ret->len > before)
+		return;
+	ARRAY_EACH(lookup, live->lookups, live->nlookups)
+		if (lookup->text && has_host(server, lookup->server))
+			find_by_lookup(inv, lookup->text, ret);
+}
+
 void doubt_silent_machine(struct inventory *inv, uint32_t machine)
 {
 	static const struct doubt_form silent = {
-		.id = "silent", .reading = READING_STATE, .starts_down = true, .message = "",
-		.text = "{machines} didn't answer", .fix = "check whether it runs, and can be reached",
+		.id = "silent",
+		.reading = READING_STATE,
+		.starts_down = true,
+		.message = "",
+		.text = "{machines} didn't answer",
+		.fix = "check whether it runs, and can be reached",
 	};
 	struct found_machine *m = &inv->machines.at[machine];
 	struct found_doubt *d = add_doubt(inv, (struct found_doubt){.form = &silent, .pos = m->pos});
@@ -107,6 +144,7 @@ static bool add_silent_member(struct inventory *inv, const char *host, const cha
 	uint32_t machine = inv_machine(&r, slice_of(host), (struct slice){0});
 
 	inv_set_host(&r, machine, slice_of(host));
+	inv_set_flags(&r, machine, FOUND_NAMELESS);
 	doubt_silent_machine(inv, machine);
 	inv_add_replica(&r, shard, machine, role, UINT16_MAX);
 	return true;
@@ -126,14 +164,19 @@ static void doubt_unknown_server(struct inventory *inv, const char *server, cons
                                  struct src_pos pos)
 {
 	static const struct doubt_form stranger = {
-		.id = "server", .reading = READING_MORE, .text = "{detail}, and no member has this address",
+		.id = "server",
+		.reading = READING_MORE,
+		.text = "{detail}, and no member has this address",
 		.fix = "ask each server at the address that the cluster has for it",
 	};
 	const char *detail = arena_printf(&inv->arena, "'%s' %s", server, why);
 
 	add_doubt(inv, (struct found_doubt){
-		.form = &stranger, .detail = detail, .value = detail, .pos = pos,
-	});
+					   .form = &stranger,
+					   .detail = detail,
+					   .value = detail,
+					   .pos = pos,
+				   });
 }
 
 /* `why` says why the server counts as down. */
@@ -153,8 +196,8 @@ static void mark_silent_member(struct inventory *inv, const char *server, const 
 		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, "'%s' %s, and counts as down",
 		         server, why);
 	else if (is_comparable) /* the outputs show all members that are down */
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, "'%s' %s, and is no member that is up",
-		         server, why);
+		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos,
+		         "'%s' %s, and is no member that is up", server, why);
 	else
 		doubt_unknown_server(inv, server, why, pos);
 }
@@ -272,25 +315,92 @@ void mark_named_servers(struct inventory *inv)
 
 /* ---- servers that a question names ---- */
 
-static bool is_known_host(struct inventory *inv, const char *host)
+/* Finds the members that have answered at a server or on a host, or else those at its address. */
+static void find_members_of_server(struct inventory *inv, const char *server, machine_list *ret)
+{
+	for (uint32_t i = 0; i < inv->machines.len; i++) {
+		const char *contact = inv->machines.at[i].contact;
+
+		if (contact && (!strcmp(contact, server) || has_host(contact, server)))
+			vec_push(ret, i);
+	}
+	if (!ret->len)
+		find_machines_at(inv, server, ret);
+}
+
+bool inventory_knows_server(struct inventory *inv, const char *server)
 {
 	CLEANUP(vec_release) machine_list found = {0};
 
+	find_members_of_server(inv, server, &found);
+	return found.len > 0;
+}
+
+/* Returns the domain of the host if a machine shares it with others, or else its own. */
+static uint32_t domain_of_host(const struct inventory *inv, uint32_t domain)
+{
+	const uint8_t depth = inv->domains.at[domain].depth;
+
+	if (depth < 2 || strcmp(inv->levels.at[depth - 2].name, "host") != 0)
+		return domain;
+	while (inv->domains.at[domain].depth >= depth)
+		domain--;
+	return domain;
+}
+
+/* Without a port, a name means the whole host, with the members that nobody has named. */
+static void add_server_name(struct inventory *inv, const char *name)
+{
+	CLEANUP(vec_release) machine_list found = {0};
+	const bool is_host = host_of(slice_of(name)).len == strlen(name);
+
+	VEC_EACH(known, &inv->other_names)
+		if (!strcmp(known->name, name))
+			return;
+	find_members_of_server(inv, name, &found);
+	VEC_EACH(machine, &found) {
+		const uint32_t domain = inv->machines.at[*machine].domain;
+
+		if (domain != NOTHING)
+			vec_push(&inv->other_names,
+			         (struct found_name){is_host ? domain_of_host(inv, domain) : domain, name});
+	}
+}
+
+void list_server_names(struct inventory *inv)
+{
+	const struct live_outputs *live = inv->options.live;
+
+	ARRAY_EACH(contact, inv->options.contacts, inv->options.ncontacts) {
+		const struct slice host = host_of(slice_of(*contact));
+
+		add_server_name(inv, *contact);
+		if (host.len)
+			add_server_name(inv, arena_strndup(&inv->arena, host.at, host.len));
+	}
+	if (live) /* these can be parts of a list with commas */
+		ARRAY_EACH(host, live->hosts, live->nhosts)
+			add_server_name(inv, *host);
+}
+
+static bool is_known_host(struct inventory *inv, const char *host)
+{
 	VEC_EACH(id, &inv->work->printed_ids)
 		if (has_host(id->name, host) || !strcmp(id->name, host))
 			return true;
 	VEC_EACH(label, &inv->labels)
 		if (!strcmp(label->value, host))
 			return true;
-	find_machines_at(inv, host, &found);
-	return found.len > 0;
+	return inventory_knows_server(inv, host);
 }
 
 /* Such a host is usually a member that is down. It can also be any other one, or a proxy. */
 void add_asked_hosts(struct inventory *inv)
 {
 	static const struct doubt_form unknown_host = {
-		.id = "host", .reading = READING_MORE, .message = "",
+		.id = "host",
+		.reading = READING_MORE,
+		.message = "",
 		.text = "no output shows which [member|members] {machines} [is|are]",
 		.fix = "wait until it is up, or use the cluster's own name for it",
 	};

@@ -110,9 +110,12 @@ static uint32_t find_reporter(const struct roll_call *c, const struct member_rep
 		if (other->kind == report->kind && other->server && !strcmp(other->server, report->server))
 			name = other->name;
 	}
-	if (name.len)
-		return member_named(c, name);
-	return report->server ? member_at(c, report->server) : NOTHING;
+	const uint32_t named = name.len ? member_named(c, name) : NOTHING;
+
+	if (named != NOTHING || !report->server)
+		return named;
+	/* others learn a new run ID late, but a server with a new node ID has lost its data */
+	return name.len && !report->name.len ? NOTHING : member_at(c, report->server);
 }
 
 static void accept_answer(struct roll_call *c, const struct member_report *report)
@@ -122,10 +125,8 @@ static void accept_answer(struct roll_call *c, const struct member_report *repor
 	c->has_answered[report->machine] = true;
 	if (report->state == REPORT_DOWN)
 		inv_set_flags(&c->r, report->machine, FOUND_DOWN);
-	if (!report->server)
-		return;
-	m->contact = report->server;
-	inv_add_id(&c->r, report->machine, slice_of(report->server));
+	if (report->server)
+		m->contact = report->server;
 }
 
 /* Returns whether any member has answered. */
@@ -176,7 +177,9 @@ static void match_member_without_address(struct roll_call *c)
 static void doubt_unmatched_members(struct roll_call *c, size_t nsilent, const char *server)
 {
 	static const struct doubt_form unmatched = {
-		.id = "unmatched", .reading = READING_STATE, .message = "",
+		.id = "unmatched",
+		.reading = READING_STATE,
+		.message = "",
 		.text = "{detail} didn't answer, and may be one of {machines}",
 		.fix = "name all members in --connect",
 	};
@@ -274,8 +277,10 @@ static void read_live_answers(struct inventory *inv)
 			read_member_answer(&r, answer->server, slice_of(answer->text));
 		else
 			inv_report_member(&r, (struct member_report){
-				.machine = NOTHING, .server = answer->server, .state = REPORT_SILENT,
-			});
+									  .machine = NOTHING,
+									  .server = answer->server,
+									  .state = REPORT_SILENT,
+								  });
 	}
 }
 

@@ -21,7 +21,10 @@ struct log_rules {
 };
 
 /* A replica with one report about it. */
-struct reported_replica { struct found_replica *replica; const struct member_report *report; };
+struct reported_replica {
+	struct found_replica *replica;
+	const struct member_report *report;
+};
 typedef VEC(struct reported_replica) reported_list;
 
 struct compared_log {
@@ -71,8 +74,8 @@ static const char *lag_text(struct arena *a, const char *unit, uint64_t lag)
 		return NULL;
 	if (!strcmp(unit, "bytes"))
 		return arena_strdup(a, size_text((double)lag, size));
-	const struct slice word =
-		lag == 1 ? slice_before(slice_of(unit), "|") : slice_after(slice_of(unit), "|");
+	const struct slice word = lag == 1 ? slice_before(slice_of(unit), "|") :
+	                                     slice_after(slice_of(unit), "|");
 
 	return arena_printf(a, "%" PRIu64 " %.*s", lag, SLICE_ARGS(word));
 }

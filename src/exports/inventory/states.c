@@ -80,7 +80,7 @@ uint32_t inv_unseen_member(struct reader *r, struct slice where)
 	while (machine_named(r->inv, name) != NOTHING);
 	uint32_t machine = inv_machine(r, name, where);
 
-	inv_set_flags(r, machine, FOUND_IN_LOCATED_EXPORT | FOUND_PLACEHOLDER);
+	inv_set_flags(r, machine, FOUND_IN_LOCATED_EXPORT | FOUND_PLACEHOLDER | FOUND_NAMELESS);
 	inv_doubt_machine(r, where, &unseen, machine);
 	return machine;
 }

@@ -144,7 +144,7 @@ static void read_peers(struct reader *r)
 		inv_set_host(r, machine, cells[PEER_ADDRESS]);
 		inv_add_id(r, machine, cells[PEER_ID]);
 		if (gone || leads)
-			inv_set_flags(r, machine, gone ? FOUND_DOWN : FOUND_UP);
+			inv_set_flags(r, machine, gone ? FOUND_DOWN | FOUND_NAMELESS : FOUND_UP);
 		if (!cell_is_flag(cells[PEER_VOTER]))
 			inv_lacks_field(r, t.row.line, slice_of("Voter"));
 		inv_add_replica(r, shard, machine, votes ? ROLE_VOTER : ROLE_LEARNER, leads ? 0 : 1);
@@ -195,7 +195,8 @@ static void read_autopilot(struct reader *r)
 
 	read_json(r, r, {"servers.*", .call = read_autopilot_server}, {"voters[]", .texts = &voters},
 	          {"Servers.*", .call = read_autopilot_server}, {"Voters[]", .texts = &voters},
-	          {"data.servers.*", .call = read_autopilot_server}, {"data.voters[]", .texts = &voters});
+	          {"data.servers.*", .call = read_autopilot_server},
+	          {"data.voters[]", .texts = &voters});
 	VEC_EACH(voter, &voters)
 		listed += machine_named(r->inv, *voter) != NOTHING;
 	inv_check_count(r, r->text, "voters", voters.len, listed);

@@ -233,17 +233,24 @@ static void add_etcd_row(const struct cluster_export *e, const struct etcd_row *
 	slice_cut(&urls, ',', &first);
 	inv_set_host(e->r, machine, first);
 	inv_add_id(e->r, machine, row->id);
+	if (e->lists_all && !row->name.len)
+		inv_set_flags(e->r, machine, FOUND_NAMELESS);
 	for (struct slice peers = row->peers, url; peers.len && slice_cut(&peers, ',', &url);)
 		inv_add_id(e->r, machine, without_scheme(slice_trim(url)));
 	struct log_position position = read_position(e->r, row->applied, row->index);
 
 	position.time = (int64_t)e->cluster->rows; /* etcdctl asks one member after the other */
-	cluster_add(e, &(struct cluster_member){
-		.own = {.is_own = (row->facts & ETCD_ANSWERS) != 0, .position = position},
-		.id = row->number, .addresses = row->clients, .host = host_of(first), .where = row->where,
-		.machine = machine, .role = row->learner ? ROLE_LEARNER : ROLE_VOTER,
-		.facts = row->facts | (e->lists_all && !row->name.len ? ETCD_NEVER_STARTED : 0u),
-	});
+	cluster_add(
+		e, &(struct cluster_member){
+			   .own = {.is_own = (row->facts & ETCD_ANSWERS) != 0, .position = position},
+			   .id = row->number,
+			   .addresses = row->clients,
+			   .host = host_of(first),
+			   .where = row->where,
+			   .machine = machine,
+			   .role = row->learner ? ROLE_LEARNER : ROLE_VOTER,
+			   .facts = row->facts | (e->lists_all && !row->name.len ? ETCD_NEVER_STARTED : 0u),
+		   });
 }
 
 /* ---- etcdctl member list ---- */
@@ -385,30 +392,43 @@ static void read_etcd_member_table(struct reader *r)
 /* ---- etcdctl endpoint status ---- */
 
 enum status_cell {
-	STATUS_ENDPOINT, STATUS_ID, STATUS_LEADER, STATUS_LEARNER, STATUS_ERRORS, STATUS_INDEX,
-	STATUS_APPLIED, STATUS_CELLS
+	STATUS_ENDPOINT,
+	STATUS_ID,
+	STATUS_LEADER,
+	STATUS_LEARNER,
+	STATUS_ERRORS,
+	STATUS_INDEX,
+	STATUS_APPLIED,
+	STATUS_CELLS
 };
 
 static const struct table_form status_table = {
-	.ncells = STATUS_CELLS, .is_row_word = cell_is_endpoint, .has_paths = true, .columns = {
-		{{"ENDPOINT"}, cell_is_endpoint, CELL_REQUIRED | CELL_FILLED},
-		{{"ID", "MemberID", ".Status.header.member_id"}, is_hexadecimal_id,
-		 CELL_REQUIRED | CELL_FILLED},
-		{{"IS LEADER", "Leader", ".Status.leader"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"IS LEARNER", "IsLearner", ".Status.isLearner"}, cell_is_flag, CELL_FILLED},
-		{{"ERRORS", ".Status.errors"}, NULL, CELL_WORDS | CELL_JOINED},
-		{{"RAFT INDEX", "RaftIndex", ".Status.raftIndex"}, cell_is_number, CELL_FILLED},
-		{{"RAFT APPLIED INDEX", "RaftAppliedIndex", ".Status.raftAppliedIndex"}, cell_is_number, 0},
-		{{"VERSION"}, cell_is_measure, CELL_FILLED},
-		{{"STORAGE VERSION"}, cell_is_measure, 0},
-		{{"DB SIZE"}, cell_is_measure, CELL_WORDS},
-		{{"IN USE"}, cell_is_measure, CELL_WORDS},
-		{{"PERCENTAGE NOT IN USE"}, cell_is_measure, 0},
-		{{"QUOTA"}, cell_is_measure, CELL_WORDS},
-		{{"RAFT TERM"}, cell_is_number, CELL_FILLED},
-		{{"DOWNGRADE TARGET VERSION"}, cell_is_measure, 0},
-		{{"DOWNGRADE ENABLED"}, cell_is_flag, 0},
-	},
+	.ncells = STATUS_CELLS,
+	.is_row_word = cell_is_endpoint,
+	.has_paths = true,
+	.columns =
+		{
+			{{"ENDPOINT"}, cell_is_endpoint, CELL_REQUIRED | CELL_FILLED},
+			{{"ID", "MemberID", ".Status.header.member_id"},
+             is_hexadecimal_id,
+             CELL_REQUIRED | CELL_FILLED},
+			{{"IS LEADER", "Leader", ".Status.leader"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"IS LEARNER", "IsLearner", ".Status.isLearner"}, cell_is_flag, CELL_FILLED},
+			{{"ERRORS", ".Status.errors"}, NULL, CELL_WORDS | CELL_JOINED},
+			{{"RAFT INDEX", "RaftIndex", ".Status.raftIndex"}, cell_is_number, CELL_FILLED},
+			{{"RAFT APPLIED INDEX", "RaftAppliedIndex", ".Status.raftAppliedIndex"},
+             cell_is_number,
+             0},
+			{{"VERSION"}, cell_is_measure, CELL_FILLED},
+			{{"STORAGE VERSION"}, cell_is_measure, 0},
+			{{"DB SIZE"}, cell_is_measure, CELL_WORDS},
+			{{"IN USE"}, cell_is_measure, CELL_WORDS},
+			{{"PERCENTAGE NOT IN USE"}, cell_is_measure, 0},
+			{{"QUOTA"}, cell_is_measure, CELL_WORDS},
+			{{"RAFT TERM"}, cell_is_number, CELL_FILLED},
+			{{"DOWNGRADE TARGET VERSION"}, cell_is_measure, 0},
+			{{"DOWNGRADE ENABLED"}, cell_is_flag, 0},
+		},
 };
 
 /* Returns what a member says about the leader. Version 3.3 and earlier have no errors. */
@@ -441,12 +461,16 @@ static void read_status_table(struct reader *r)
 			continue;
 		}
 		add_etcd_row(&e, &(struct etcd_row){
-			.clients = cells[STATUS_ENDPOINT], .id = cells[STATUS_ID], .index = cells[STATUS_INDEX],
-			.applied = cells[STATUS_APPLIED], .number = parse_table_id(&t, cells[STATUS_ID]),
-			.where = t.row.line, .learner = slice_is(cells[STATUS_LEARNER], "true"),
-			.facts = facts_of_status(leads, !flag || t.has[STATUS_ERRORS],
-			                         none ? slice_of("no leader") : errors),
-		});
+							 .clients = cells[STATUS_ENDPOINT],
+							 .id = cells[STATUS_ID],
+							 .index = cells[STATUS_INDEX],
+							 .applied = cells[STATUS_APPLIED],
+							 .number = parse_table_id(&t, cells[STATUS_ID]),
+							 .where = t.row.line,
+							 .learner = slice_is(cells[STATUS_LEARNER], "true"),
+							 .facts = facts_of_status(leads, !flag || t.has[STATUS_ERRORS],
+		                                              none ? slice_of("no leader") : errors),
+						 });
 	}
 }
 

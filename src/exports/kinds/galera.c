@@ -166,8 +166,10 @@ static void add_configured_members(const struct galera *g, size_t members)
 			continue;
 		shard = shard == NOTHING ? shard_of_cluster(&r, &g->cluster) : shard;
 		uint32_t machine = inv_machine_at_address(&r, a->address, a->address);
-		if (members)
+		if (members) {
+			inv_set_flags(&r, machine, FOUND_NAMELESS);
 			inv_doubt_seen_machine(&r, &only_configured, machine);
+		}
 		inv_add_replica(&r, shard, machine, ROLE_VOTER, 2);
 	}
 }
@@ -300,12 +302,21 @@ static const char addresses_variable[] = "wsrep_incoming_addresses",
                   status_variable[] = "wsrep_cluster_status";
 
 enum status_variable {
-	WSREP_ADDRESSES, WSREP_STATUS, WSREP_ID, WSREP_SIZE, WSREP_INDEX, WSREP_STATE, WSREP_COMMITTED,
+	WSREP_ADDRESSES,
+	WSREP_STATUS,
+	WSREP_ID,
+	WSREP_SIZE,
+	WSREP_INDEX,
+	WSREP_STATE,
+	WSREP_COMMITTED,
 	WSREP_VARIABLES
 };
 
 /* What the member that printed a status says about itself. */
-struct local_status { uint64_t index; /* among the addresses */ struct member_report report; };
+struct local_status {
+	uint64_t index; /* among the addresses */
+	struct member_report report;
+};
 
 /* Returns a variable of the i-th status, if each status in the text has it. */
 static struct slice variable_of_status(const slice_list *values, enum status_variable v, size_t i)
@@ -373,15 +384,16 @@ static struct slice value_of_variable(const struct text_lines *lines, const char
 static void read_wsrep_status(struct reader *r)
 {
 	static const char *const variables[WSREP_VARIABLES] = {
-		addresses_variable, status_variable, "wsrep_gcomm_uuid", "wsrep_cluster_size",
-		"wsrep_local_index", "wsrep_local_state_comment", "wsrep_last_committed",
+		addresses_variable,     status_variable,     "wsrep_gcomm_uuid",
+		"wsrep_cluster_size",   "wsrep_local_index", "wsrep_local_state_comment",
+		"wsrep_last_committed",
 	};
 	struct galera *g = inv_kind_memory(r, sizeof(*g));
 	struct text_lines lines = lines_of(r->text);
 	struct cluster_export e = begin_galera(r, false);
 	slice_list values[COUNT_OF(variables)] = {{0}}, where = {0};
 	const slice_list *lists = &values[WSREP_ADDRESSES], *states = &values[WSREP_STATUS],
-	                 *ids = &values[WSREP_ID], *sizes = &values[WSREP_SIZE];
+					 *ids = &values[WSREP_ID], *sizes = &values[WSREP_SIZE];
 
 	while (lines_next(&lines))
 		for (size_t i = 0; i < COUNT_OF(variables); i++) {

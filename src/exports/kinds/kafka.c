@@ -1249,6 +1249,8 @@ static const struct export_shape kafka_shapes[] = {
 	{.name = NULL},
 };
 const struct kind kafka_kind = {
-	.name = "kafka", .shapes = kafka_shapes, .read_answers = read_kafka_sizes,
+	.name = "kafka",
+	.shapes = kafka_shapes,
+	.read_answers = read_kafka_sizes,
 	.release = release_kafka,
 };

@@ -11,7 +11,11 @@
 #include "exports/member_reports_p.h"
 #include "exports/text/lines_p.h"
 
-struct partition_size { struct slice name; uint64_t bytes; bool is_future; };
+struct partition_size {
+	struct slice name;
+	uint64_t bytes;
+	bool is_future;
+};
 
 struct log_sizes {
 	struct reader *r;
@@ -48,7 +52,8 @@ static void find_whole_partitions(struct log_sizes *s, struct slice text)
 			continue;
 		if (!slice_is(rest, "0") || table_first(&s->rewritten, slice_hash(topic)) != TABLE_END)
 			continue;
-		const struct slice name = inv_printf(s->r, "%.*s-%.*s", SLICE_ARGS(topic), SLICE_ARGS(number));
+		const struct slice name = inv_printf(s->r, "%.*s-%.*s", SLICE_ARGS(topic),
+		                                     SLICE_ARGS(number));
 
 		table_add(&s->whole, slice_hash(name), 0);
 	}
@@ -78,10 +83,14 @@ static void read_broker_sizes(struct jr *j, void *target)
 	VEC_EACH(p, &s->of_broker) {
 		const bool is_whole = table_first(&s->whole, slice_hash(p->name)) != TABLE_END;
 
-		inv_report_member(s->r, (struct member_report){
-			.machine = machine, .shard = p->name, .is_own = true,
-			.position = {.is_known = true, .applied = p->bytes, .has_own_origin = !is_whole},
-		});
+		inv_report_member(
+			s->r,
+			(struct member_report){
+				.machine = machine,
+				.shard = p->name,
+				.is_own = true,
+				.position = {.is_known = true, .applied = p->bytes, .has_own_origin = !is_whole},
+			});
 	}
 }
 

@@ -138,9 +138,12 @@ static void report_mongo_member(const struct mongo_member *m, uint32_t machine)
 	const uint64_t seconds = slice_is_any(m->state, "PRIMARY|SECONDARY") ? last_operation(m) : 0;
 
 	inv_report_member(r, (struct member_report){
-		.machine = machine, .is_delayed = is_delayed(m),
-		.position = {.is_known = seconds > 0, .applied = seconds << 32, .sample = r->source + 1u},
-	});
+							 .machine = machine,
+							 .is_delayed = is_delayed(m),
+							 .position = {.is_known = seconds > 0,
+	                                      .applied = seconds << 32,
+	                                      .sample = r->source + 1u},
+						 });
 }
 
 static void add_mongo_replica(const struct mongo_member *m, uint32_t shard, unsigned rank)

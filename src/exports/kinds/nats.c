@@ -23,6 +23,7 @@ struct nats_group {
 
 /* The reply of a server. */
 struct nats_reply {
+	bool is_nameless; /* `self` is made of its ID */
 	struct nats_reply *next;
 	struct reader r;
 	struct slice id, self, account;
@@ -233,6 +234,7 @@ static void name_servers(const struct nats *nats)
 			reply->self = name_on_other_page(nats, reply);
 		if (!reply->self.len)
 			reply->self = remaining_server(nats, reply);
+		reply->is_nameless = !reply->self.len;
 		if (!reply->self.len && reply->groups.len > 1)
 			reply->self = inv_printf(&reply->r, "server-%.*s",
 			                         (int)(reply->id.len < 8 ? reply->id.len : 8),
@@ -364,11 +366,11 @@ static void join_replies(struct reader *r)
 			unnamed++;
 			continue;
 		}
-		inv_set_flags(&reply->r, add_server(reply, reply->self, reply->r.text), FOUND_UP);
-		inv_add_id(&reply->r, machine_named(r->inv, reply->self), reply->id);
-		inv_report_member(&reply->r, (struct member_report){
-			.machine = machine_named(r->inv, reply->self), .is_own = true,
-		});
+		const uint32_t self = add_server(reply, reply->self, reply->r.text);
+
+		inv_set_flags(&reply->r, self, reply->is_nameless ? FOUND_UP | FOUND_NAMELESS : FOUND_UP);
+		inv_add_id(&reply->r, self, reply->id);
+		inv_report_member(&reply->r, (struct member_report){.machine = self, .is_own = true});
 		/* a server that others can't reach is down, unless it has replied */
 		VEC_EACH(group, &reply->groups)
 			VEC_EACH(peer, &group->others) {

@@ -108,8 +108,11 @@ static bool is_patroni_member_behind(const struct patroni_list *list,
  * until its ttl ends. Only the member itself can confirm it.
  */
 static const struct doubt_form stale_list = {
-	"ttl", READING_NONE, "members that failed less than Patroni's ttl (30 s) ago, which it still lists as running",
-	.fix = "name all members after 'connect patroni', so that each is asked", .message = "",
+	"ttl",
+	READING_NONE,
+	"members that failed less than Patroni's ttl (30 s) ago, which it still lists as running",
+	.fix = "name all members after 'connect patroni', so that each is asked",
+	.message = "",
 };
 
 /* A standby replays all that it has received before a promotion. Before 3.1, there is no name. */
@@ -192,7 +195,8 @@ static void check_role(const struct patroni_list *list, const struct patroni_mem
 static void report_replay_lag(const struct patroni_list *list, const struct patroni_member *m,
                               uint32_t machine)
 {
-	struct member_report report = {.machine = machine, .is_delayed = m->never_leads && !is_leader(m)};
+	struct member_report report = {.machine = machine,
+	                               .is_delayed = m->never_leads && !is_leader(m)};
 
 	if (slice_uint(slice_before(m->replay_lag, "."), &report.lag) && !list->in_bytes)
 		report.lag = MIN(report.lag, UINT32_MAX) << 20;
@@ -267,34 +271,51 @@ CELL_IS_ANY(is_listed_state, "running|streaming|in archive recovery|starting|sto
 
 CELL_IS_ANY(is_running_state, "running|streaming|starting|stopped|stopping|crashed|restarting|failed")
 
-enum member_cell { MEMBER_CLUSTER, MEMBER_GROUP, MEMBER_NAME, MEMBER_HOST, MEMBER_ROLE,
-                   MEMBER_LEADER, MEMBER_STATE, MEMBER_TAGS, MEMBER_NOFAILOVER,
-                   MEMBER_PRIORITY, MEMBER_NOSYNC, MEMBER_TIMELINE, MEMBER_LAG,
-                   MEMBER_REPLAY_LAG, MEMBER_CELLS };
+enum member_cell {
+	MEMBER_CLUSTER,
+	MEMBER_GROUP,
+	MEMBER_NAME,
+	MEMBER_HOST,
+	MEMBER_ROLE,
+	MEMBER_LEADER,
+	MEMBER_STATE,
+	MEMBER_TAGS,
+	MEMBER_NOFAILOVER,
+	MEMBER_PRIORITY,
+	MEMBER_NOSYNC,
+	MEMBER_TIMELINE,
+	MEMBER_LAG,
+	MEMBER_REPLAY_LAG,
+	MEMBER_CELLS
+};
 
 static const struct table_form member_table = {
-	.ncells = MEMBER_CELLS, .is_row_word = is_running_state, .rows = "members", .has_paths = true,
-	.columns = {
-		{{"Cluster"}, NULL, CELL_FILLED},
-		{{"Group"}, cell_is_number, CELL_FILLED},
-		{{"Member", ".name"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"Host"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"Role"}, is_listed_role, CELL_WORDS}, /* empty for replicas before version 1.6.2 */
-		{{"Leader"}, NULL, 0},                  /* "*", in version 1.0 */
-		{{"State"}, is_listed_state, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
-		{{"Tags"}, NULL, CELL_WORDS},
-		{{".Tags.nofailover"}, NULL, 0},
-		{{".Tags.failover_priority"}, NULL, 0},
-		{{".Tags.nosync"}, NULL, 0},
-		{{"TL", "timeline"}, cell_is_number, 0},
-		{{"Lag in MB", "Lag", "Receive Lag"}, NULL, 0},
-		{{"Replay Lag", "replay_lag"}, NULL, 0},
-		{{"Receive LSN"}, NULL, 0},
-		{{"Replay LSN"}, NULL, 0},
-		{{"Pending restart"}, NULL, 0},
-		{{"Pending restart reason"}, NULL, CELL_WORDS},
-		{{"Scheduled restart"}, NULL, CELL_WORDS},
-	},
+	.ncells = MEMBER_CELLS,
+	.is_row_word = is_running_state,
+	.rows = "members",
+	.has_paths = true,
+	.columns =
+		{
+			{{"Cluster"}, NULL, CELL_FILLED},
+			{{"Group"}, cell_is_number, CELL_FILLED},
+			{{"Member", ".name"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"Host"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"Role"}, is_listed_role, CELL_WORDS}, /* empty for replicas before version 1.6.2 */
+			{{"Leader"}, NULL, 0},                  /* "*", in version 1.0 */
+			{{"State"}, is_listed_state, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
+			{{"Tags"}, NULL, CELL_WORDS},
+			{{".Tags.nofailover"}, NULL, 0},
+			{{".Tags.failover_priority"}, NULL, 0},
+			{{".Tags.nosync"}, NULL, 0},
+			{{"TL", "timeline"}, cell_is_number, 0},
+			{{"Lag in MB", "Lag", "Receive Lag"}, NULL, 0},
+			{{"Replay Lag", "replay_lag"}, NULL, 0},
+			{{"Receive LSN"}, NULL, 0},
+			{{"Replay LSN"}, NULL, 0},
+			{{"Pending restart"}, NULL, 0},
+			{{"Pending restart reason"}, NULL, CELL_WORDS},
+			{{"Scheduled restart"}, NULL, CELL_WORDS},
+		},
 };
 
 /* Returns the value of a tag in a list such as "{nofailover: true, nosync: true}". */
@@ -358,17 +379,23 @@ static void read_patroni_table(struct reader *r)
 		}
 		if (slice_begins(name, "+ ")) /* such as "+ wiki-2", which replicates from the one above */
 			name = slice_trim(slice_from(name, 1));
-		vec_push(&list.members, (struct patroni_member){
-			.cluster = cells[MEMBER_CLUSTER].len ? cells[MEMBER_CLUSTER] : cluster,
-			.group = cells[MEMBER_GROUP].len ? cells[MEMBER_GROUP] : group,
-			.name = name, .host = cells[MEMBER_HOST],
-			.role = cells[MEMBER_LEADER].len ? slice_of("Leader") : cells[MEMBER_ROLE],
-			.state = cells[MEMBER_STATE], .timeline = cells[MEMBER_TIMELINE],
-			.lag = cells[MEMBER_LAG], .replay_lag = cells[MEMBER_REPLAY_LAG], .where = t.row.line,
-			.never_leads = never_leads(cells),
-			.never_in_sync = slice_is_like(cells[MEMBER_NOSYNC], "true") ||
-			                 slice_is_like(tag_value(cells[MEMBER_TAGS], "nosync"), "true"),
-		});
+		vec_push(
+			&list.members,
+			(struct patroni_member){
+				.cluster = cells[MEMBER_CLUSTER].len ? cells[MEMBER_CLUSTER] : cluster,
+				.group = cells[MEMBER_GROUP].len ? cells[MEMBER_GROUP] : group,
+				.name = name,
+				.host = cells[MEMBER_HOST],
+				.role = cells[MEMBER_LEADER].len ? slice_of("Leader") : cells[MEMBER_ROLE],
+				.state = cells[MEMBER_STATE],
+				.timeline = cells[MEMBER_TIMELINE],
+				.lag = cells[MEMBER_LAG],
+				.replay_lag = cells[MEMBER_REPLAY_LAG],
+				.where = t.row.line,
+				.never_leads = never_leads(cells),
+				.never_in_sync = slice_is_like(cells[MEMBER_NOSYNC], "true") ||
+		                         slice_is_like(tag_value(cells[MEMBER_TAGS], "nosync"), "true"),
+			});
 	}
 	add_patroni_members(&list);
 }
@@ -384,4 +411,5 @@ static const struct export_shape patroni_shapes[] = {
 	 .marks = {"patroni.scope patroni.version"}},
 	{.name = NULL},
 };
-const struct kind patroni_kind = {.name = "patroni", .shapes = patroni_shapes, .unasked = &stale_list};
+const struct kind patroni_kind = {
+	.name = "patroni", .shapes = patroni_shapes, .unasked = &stale_list};

@@ -44,21 +44,37 @@ CELL_IS_ANY(is_sync_state, "async|potential|sync|quorum")
 CELL_IS_ANY(is_sender_state, "startup|catchup|streaming|backup|stopping")
 CELL_IS_ANY(is_recovery, "t|f|true|false")
 
-enum postgres_cell { SENDER_NAME, SENDER_ADDRESS, SENDER_HOSTNAME, SENDER_STATE, SENDER_SYNC,
-                     SERVER_NAME, SERVER_RECOVERY, RECEIVER_SENDER, RECEIVER_STATUS,
-                     RECEIVER_CONNECTION, SERVER_STANDBY_NAMES, SENDER_SENT, SENDER_REPLAYED,
-                     SERVER_POSITION, SERVER_DELAY, POSTGRES_CELLS };
+enum postgres_cell {
+	SENDER_NAME,
+	SENDER_ADDRESS,
+	SENDER_HOSTNAME,
+	SENDER_STATE,
+	SENDER_SYNC,
+	SERVER_NAME,
+	SERVER_RECOVERY,
+	RECEIVER_SENDER,
+	RECEIVER_STATUS,
+	RECEIVER_CONNECTION,
+	SERVER_STANDBY_NAMES,
+	SENDER_SENT,
+	SENDER_REPLAYED,
+	SERVER_POSITION,
+	SERVER_DELAY,
+	POSTGRES_CELLS
+};
 
-#define REPLICATION_COLUMNS(name, sender, receiver) { \
-	{{"application_name"}, NULL, name}, {{"client_addr"}, NULL, 0}, \
-	{{"client_hostname"}, NULL, 0}, {{"state"}, is_sender_state, sender}, \
-	{{"sync_state"}, is_sync_state, sender}, {{"server"}, NULL, 0}, \
-	{{"pg_is_in_recovery", "standby"}, is_recovery, 0}, {{"sender_host"}, NULL, receiver}, \
-	{{"status"}, NULL, receiver}, {{"conninfo"}, NULL, CELL_WORDS}, \
-	{{"synchronous_standby_names"}, NULL, CELL_WORDS}, \
-	{{"sent_lsn", "sent_location"}, NULL, 0}, {{"replay_lsn", "replay_location"}, NULL, 0}, \
-	{{"applied_lsn"}, NULL, 0}, {{"apply_delay"}, NULL, 0}, \
-}
+#define REPLICATION_COLUMNS(name, sender, receiver) \
+	{ \
+		{{"application_name"}, NULL, name}, {{"client_addr"}, NULL, 0}, \
+			{{"client_hostname"}, NULL, 0}, {{"state"}, is_sender_state, sender}, \
+			{{"sync_state"}, is_sync_state, sender}, {{"server"}, NULL, 0}, \
+			{{"pg_is_in_recovery", "standby"}, is_recovery, 0}, {{"sender_host"}, NULL, receiver}, \
+			{{"status"}, NULL, receiver}, {{"conninfo"}, NULL, CELL_WORDS}, \
+			{{"synchronous_standby_names"}, NULL, CELL_WORDS}, \
+			{{"sent_lsn", "sent_location"}, NULL, 0}, \
+			{{"replay_lsn", "replay_location"}, NULL, 0}, {{"applied_lsn"}, NULL, 0}, \
+			{{"apply_delay"}, NULL, 0}, \
+	}
 static const struct table_form replication_table = {
 	.ncells = POSTGRES_CELLS, .columns = REPLICATION_COLUMNS(CELL_WORDS, CELL_REQUIRED, 0),
 }, receiver_table = {
@@ -85,13 +101,22 @@ static void read_replication(struct reader *r)
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
 		struct postgres_row row = {
-			.next = postgres->last, .r = own, .where = t.row.line, .server = cells[SERVER_NAME],
-			.recovery = cells[SERVER_RECOVERY], .sender = cells[RECEIVER_SENDER],
-			.status = cells[RECEIVER_STATUS], .name = cells[SENDER_NAME],
-			.address = cells[SENDER_ADDRESS], .host = cells[SENDER_HOSTNAME],
-			.state = cells[SENDER_STATE], .sync = cells[SENDER_SYNC],
-			.sent = cells[SENDER_SENT], .replayed = cells[SENDER_REPLAYED],
-			.position = cells[SERVER_POSITION], .delay = cells[SERVER_DELAY],
+			.next = postgres->last,
+			.r = own,
+			.where = t.row.line,
+			.server = cells[SERVER_NAME],
+			.recovery = cells[SERVER_RECOVERY],
+			.sender = cells[RECEIVER_SENDER],
+			.status = cells[RECEIVER_STATUS],
+			.name = cells[SENDER_NAME],
+			.address = cells[SENDER_ADDRESS],
+			.host = cells[SENDER_HOSTNAME],
+			.state = cells[SENDER_STATE],
+			.sync = cells[SENDER_SYNC],
+			.sent = cells[SENDER_SENT],
+			.replayed = cells[SENDER_REPLAYED],
+			.position = cells[SERVER_POSITION],
+			.delay = cells[SERVER_DELAY],
 			.standby_names = cells[SERVER_STANDBY_NAMES],
 			.has_standby_names = t.has[SERVER_STANDBY_NAMES],
 		};
@@ -294,14 +319,18 @@ static void report_positions(const struct postgres_server *s, uint32_t machine)
 {
 	if (s->own)
 		inv_report_member(s->own->r, (struct member_report){
-			.machine = machine, .is_own = true, .is_delayed = is_delayed_standby(s),
-			.position = read_position(s->own->r, s->own->position, (struct slice){0}),
-		});
+										 .machine = machine,
+										 .is_own = true,
+										 .is_delayed = is_delayed_standby(s),
+										 .position = read_position(s->own->r, s->own->position,
+		                                                           (struct slice){0}),
+									 });
 	if (s->row)
-		inv_report_member(s->row->r, (struct member_report){
-			.machine = machine,
-			.position = read_position(s->row->r, s->row->replayed, s->row->sent),
-		});
+		inv_report_member(s->row->r,
+		                  (struct member_report){
+							  .machine = machine,
+							  .position = read_position(s->row->r, s->row->replayed, s->row->sent),
+						  });
 }
 
 /* Returns the machine of a server. */

@@ -143,7 +143,10 @@ static uint32_t machine_of_redis_node(struct reader *r, const struct redis_node 
 
 	if (address.len && *address.at != ':')
 		return machine_at_redis_address(r, address, n->where);
-	return inv_machine(r, n->id, n->where);
+	const uint32_t machine = inv_machine(r, n->id, n->where);
+
+	inv_set_flags(r, machine, FOUND_NAMELESS);
+	return machine;
 }
 
 /* ---- nodes that are down ---- */
@@ -382,18 +385,38 @@ struct sentinel_row {
 };
 
 enum sentinel_cell {
-	CELL_NAME, CELL_IP, CELL_PORT, CELL_FLAGS, CELL_MASTER_HOST, CELL_MASTER_PORT,
-	CELL_REPLICAS, CELL_PRIORITY, CELL_LINK, CELL_RUN_ID, CELL_OFFSET, CELL_AGE, SENTINEL_CELLS
+	CELL_NAME,
+	CELL_IP,
+	CELL_PORT,
+	CELL_FLAGS,
+	CELL_MASTER_HOST,
+	CELL_MASTER_PORT,
+	CELL_REPLICAS,
+	CELL_PRIORITY,
+	CELL_LINK,
+	CELL_RUN_ID,
+	CELL_OFFSET,
+	CELL_AGE,
+	SENTINEL_CELLS
 };
 
 static const struct table_form sentinel_table = {
-	.ncells = SENTINEL_CELLS, .columns = {
-		{{"name"}, NULL, CELL_REQUIRED | CELL_FILLED}, {{"ip"}, NULL, CELL_FILLED},
-		{{"port"}, cell_is_number, CELL_FILLED}, {{"flags"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"master-host"}, NULL, 0}, {{"master-port"}, NULL, 0}, {{"num-slaves"}, NULL, 0},
-		{{"slave-priority", "replica-priority"}, NULL, 0}, {{"master-link-status"}, NULL, 0},
-		{{"runid"}, NULL, 0}, {{"slave-repl-offset"}, NULL, 0}, {{"info-refresh"}, NULL, 0},
-	},
+	.ncells = SENTINEL_CELLS,
+	.columns =
+		{
+			{{"name"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"ip"}, NULL, CELL_FILLED},
+			{{"port"}, cell_is_number, CELL_FILLED},
+			{{"flags"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"master-host"}, NULL, 0},
+			{{"master-port"}, NULL, 0},
+			{{"num-slaves"}, NULL, 0},
+			{{"slave-priority", "replica-priority"}, NULL, 0},
+			{{"master-link-status"}, NULL, 0},
+			{{"runid"}, NULL, 0},
+			{{"slave-repl-offset"}, NULL, 0},
+			{{"info-refresh"}, NULL, 0},
+		},
 };
 
 static struct slice join_address(struct reader *r, struct slice host, struct slice port)
@@ -437,7 +460,8 @@ static void report_offset(const struct sentinel_row *row, const struct slice *ce
 
 	slice_uint(cells[CELL_AGE], &age);
 	position.time = -(int64_t)MIN(age, UINT32_MAX);
-	inv_report_member(row->r, (struct member_report){.machine = row->machine, .position = position});
+	inv_report_member(row->r,
+	                  (struct member_report){.machine = row->machine, .position = position});
 }
 
 static void join_sentinel_rows(struct reader *r);

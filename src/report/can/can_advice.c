@@ -24,7 +24,8 @@ static void add_suggest_command(struct can_parts *c, const char *options)
 	CLEANUP(sb_release) struct strbuf file = {0};
 
 	if (c->report->live) {
-		answer_command(&c->form, "{text %s} | faultline suggest -%s", c->report->live->export, options);
+		answer_command(&c->form, "{text %s} | faultline suggest -%s", c->report->live->export,
+		               options);
 		return;
 	}
 	if (c->report->several_files)

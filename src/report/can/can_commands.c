@@ -41,5 +41,6 @@ void aim_can_commands(struct can_parts *c)
 {
 	VEC_EACH(line, &c->form.lines)
 		if (line->command && c->report->live)
-			line->command = answer_text(&c->form, "{text %s}", aimed_line_command(c, line->command));
+			line->command = answer_text(&c->form, "{text %s}",
+			                            aimed_line_command(c, line->command));
 }

@@ -126,8 +126,8 @@ static void add_unasked(struct can_parts *c, const place_list *unasked)
 	const char *server = live && live->server ? live->server : "one server";
 
 	answer_line(a, c->answer->allowed ? LABEL_NOT_CHECKED : LABEL_UNKNOWN,
-	            unasked->len == 1 ? "%s didn't answer for itself: this is {text %s}'s view"
-	                              : "%s didn't answer for themselves: this is {text %s}'s view",
+	            unasked->len == 1 ? "%s didn't answer for itself: this is {text %s}'s view" :
+	                                "%s didn't answer for themselves: this is {text %s}'s view",
 	            names, server);
 	if (!live || c->answer->allowed)
 		return;
