@@ -6,6 +6,7 @@
   clusters.py       commands that read a cluster with mock tools: see mock_tools.py
                     budgets.py, failing_commands.py, gate.py and members.py have more of these
   exercises.py      solutions of the exercises, cheats, and grading a class
+  fingerprints.py   the findings in tests/released keep their fingerprints
   options.py        every option of every command has an effect
   slides.py         the slides of each lesson, compared with `whatif`
   agreement.py      random failures, about which all views must agree
@@ -28,6 +29,7 @@ import budgets
 import command_cases
 import exercises
 import failing_commands
+import fingerprints
 import gate
 import import_cases
 import members
@@ -43,6 +45,7 @@ TALLY = os.path.join(HERE, "../tools/tally")
 def all_cases():
     assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + gate.CASES + exercises.CASES + slides.CASES + option_cases.CASES
+    cases += fingerprints.CASES
     cases += agreement.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
