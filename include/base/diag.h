@@ -108,7 +108,7 @@ void diag_hint(struct diag_list *dl, struct diag *d, const char *fmt, ...);
 /*
  * Sets the text that fingerprints hash instead of the message, so that a new wording is not a new
  * finding. Released findings keep their first released wording here. New ones get a short text
- * without numbers. By default, the message itself is used, or its row in reworded.c.
+ * without numbers. By default, the message itself is used, or its row in messages.inc.
  */
 __attribute__((format(printf, 3, 4)))
 void diag_identity(struct diag_list *dl, struct diag *d, const char *fmt, ...);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/reworded.h"
+#include "base/messages.h"
 #include "base/sort.h"
 #include "base/text.h"
 
@@ -75,7 +75,7 @@ struct diag *diag_add_text(struct diag_list *dl, const char *code, enum severity
 struct diag *diag_vadd(struct diag_list *dl, const char *code, enum severity severity,
                        struct src_pos pos, const char *fmt, va_list ap)
 {
-	const char *released = released_wording(fmt);
+	const char *released = message_identity(fmt);
 	va_list again;
 
 	va_copy(again, ap);
@@ -84,7 +84,7 @@ struct diag *diag_vadd(struct diag_list *dl, const char *code, enum severity sev
 	struct diag *d = diag_add_text(dl, code, severity, pos, &dl->raw);
 	if (released != fmt && d != &dl->scratch)
 		d->identity = clean_message(dl, released, again);
-	else if ((released = released_wording(sb_text(&dl->raw))) != sb_text(&dl->raw))
+	else if ((released = message_identity(sb_text(&dl->raw))) != sb_text(&dl->raw))
 		diag_identity(dl, d, "%s", released);
 	va_end(again);
 	return d;

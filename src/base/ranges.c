@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/messages.h"
 #include "base/ranges.h"
 #include "base/text.h"
 
@@ -33,11 +34,11 @@ static const char *read_bounds(struct range_part *part, const char *text, const 
 	size_t nfrom = read_number(text, dots, &part->from), nto = read_number(dots + 2, end, &to);
 
 	if (!nfrom || !nto || text + nfrom != dots || dots + 2 + nto != end)
-		return "write a range as '(a..b)' with two whole numbers";
+		return MSG_RANGE_FORM;
 	if (part->from > UINT32_MAX || to > UINT32_MAX || nfrom > MAX_DIGITS || nto > MAX_DIGITS)
 		return "a number in this range is too large";
 	if (part->from > to)
-		return "the first number of a range can't be larger than the last";
+		return MSG_RANGE_REVERSED;
 	part->count = to - part->from + 1;
 	int left = padded_width(text, nfrom), right = padded_width(dots + 2, nto);
 	part->width = left > right ? left : right;
@@ -70,7 +71,7 @@ bool range_parse(struct range *r, const char *text, size_t len, const char **ret
 			return false;
 		r->count *= part->count;
 		if (r->count > UINT32_MAX) {
-			*ret_why = "this range expands to too many names";
+			*ret_why = MSG_RANGE_TOO_LARGE;
 			return false;
 		}
 	}

@@ -1,6 +1,7 @@
 /* error_lines - finds the messages of commands that failed in the middle of an output */
 #include "exports/error_lines_p.h"
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/prompts_p.h"
 #include "exports/text/lines_p.h"
@@ -38,7 +39,7 @@ static bool is_harmless(const struct kind *kind, struct slice line)
 static void doubt_output(struct reader *r, const struct read_output *o, struct slice line)
 {
 	static const struct doubt_form failed = {
-		.id = "error", .reading = READING_MORE, .text = "{file} has an error, and can be incomplete: {detail}",
+		.id = "error", .reading = READING_MORE, .text = MSG_EXPORT_HAS_ERROR,
 		.fix = "run the command again",
 	};
 

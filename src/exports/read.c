@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/merge_conflict.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "base/text_encoding.h"
 #include "exports/error_lines_p.h"
@@ -162,7 +163,7 @@ static bool report_failure(struct exporting *x, struct src_pos pos)
 		struct diag *d =
 			diag_error(x->r.inv->diags, "FL090", pos, "%s", known_failures[i + 1].value);
 
-		diag_identity(x->r.inv->diags, d, "this is none of the exports that can be read");
+		diag_identity(x->r.inv->diags, d, ID_NOT_AN_EXPORT);
 		return true;
 	}
 	return false;
@@ -213,9 +214,9 @@ static void report_unknown(struct exporting *x)
 	    report_printer(x, pos, "this is none of the exports that can be read"))
 		return;
 	if (x->requested)
-		d = diag_error(diags, "FL090", pos, "this is not an export of the kind '%s'", x->requested);
+		d = diag_error(diags, "FL090", pos, MSG_OTHER_EXPORT_KIND, x->requested);
 	else
-		d = diag_error(diags, "FL090", pos, "this is not in a supported export format");
+		d = diag_error(diags, "FL090", pos, MSG_UNSUPPORTED_EXPORT);
 	diag_hint(diags, d,
 	          "'faultline import' lists the kinds, 'faultline import --how KIND' what to run");
 }
@@ -246,13 +247,13 @@ static void report_encoding(struct reader *r, const struct export *e, size_t bad
 	if (r->inv->options.in_file)
 		sb_addf(&where, "line %u, column %u of '%s': ", pos.line, pos.col, e->name);
 	if (e->encoding) {
-		d = diag_error(r->inv->diags, "FL090", pos, "%sfrom here on, the file is not %s",
-		               sb_text(&where), e->encoding);
+		d = diag_error(r->inv->diags, "FL090", pos, MSG_EXPORT_ENCODING, sb_text(&where),
+		               e->encoding);
 		diag_hint(r->inv->diags, d,
 		          "was text in another encoding appended? Save the file as UTF-8");
 		return;
 	}
-	d = diag_error(r->inv->diags, "FL090", pos, "%sbyte 0x%02x is not UTF-8", sb_text(&where),
+	d = diag_error(r->inv->diags, "FL090", pos, MSG_EXPORT_NOT_UTF8, sb_text(&where),
 	               (unsigned char)r->locator.text[bad]);
 	sb_add_conversion(&advice, e->name, r->locator.text,
 	                  (size_t)(r->locator.end - r->locator.text), bad);
@@ -269,8 +270,7 @@ static bool report_conflict(struct reader *r, struct slice text)
 		return false;
 	d = diag_error(r->inv->diags, "FL090",
 	               locate_text(&r->locator, (struct slice){marker, CONFLICT_MARKER_LENGTH}),
-	               "'%.*s' marks a merge conflict that was left in the file",
-	               (int)CONFLICT_MARKER_LENGTH, marker);
+	               MSG_MERGE_CONFLICT, (int)CONFLICT_MARKER_LENGTH, marker);
 	diag_hint(r->inv->diags, d, CONFLICT_ADVICE);
 	return true;
 }
@@ -305,7 +305,7 @@ static bool report_foreign(struct exporting *x)
 	struct diag *d =
 		diag_error(diags, "FL090", locate_text(&x->r.locator, (struct slice){x->r.locator.text, 0}),
 	               "this is %s, which can't be imported", foreign->what);
-	diag_identity(diags, d, "this is none of the exports that can be read");
+	diag_identity(diags, d, ID_NOT_AN_EXPORT);
 	diag_hint(diags, d, "%s", foreign->advice);
 	return true;
 }
@@ -361,7 +361,7 @@ static void report_skipped(struct exporting *x)
 {
 	static const struct doubt_form unread = {
 		.id = "unread", .reading = READING_MORE, .text = "a part of {file} can't be imported",
-		.fix = "replace it as the warning says, or remove it", .message = "skipped {detail}",
+		.fix = "replace it as the warning says, or remove it", .message = MSG_EXPORT_PART_SKIPPED,
 	};
 	struct inventory *inv = x->r.inv;
 	struct known_format f = format_of(&x->skipped);
@@ -539,8 +539,8 @@ static void report_ambiguous(struct reader *r, const struct format_set *formats,
 	const struct known_format *a = &formats->all[0], *b = &formats->all[1];
 	struct diag_list *diags = r->inv->diags;
 	struct diag *d = diag_error(diags, "FL090", locate_text(&r->locator, text),
-	                            "this can be %s:%s and %s:%s", a->kind->name, a->shape->name,
-	                            b->kind->name, b->shape->name);
+	                            MSG_AMBIGUOUS_EXPORT, a->kind->name, a->shape->name, b->kind->name,
+	                            b->shape->name);
 
 	diag_hint(diags, d, "say which: %s%s:%s", r->inv->options.in_file ? "kind: " : "--from ",
 	          a->kind->name, a->shape->name);

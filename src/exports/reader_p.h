@@ -132,7 +132,7 @@ void report_at(struct reader *r, const char *code, struct slice where, const cha
  * Counts a message, which is reported once, with its first position. `code` is NOTE_SKIPPED, which
  * is a doubt that answers only name, or NOTE_GUESSED. What can be too favorable needs inv_doubt().
  * If the text has alternatives for one and several, such as "[pod is|pods are] on no node", its
- * number precedes it. If you change the text, add the old one to base/reworded.c.
+ * number precedes it. The text is one of base/messages.inc.
  */
 void count_note(struct reader *r, struct slice where, const char *code, const char *text);
 /* Removes a message that no longer applies, because another export has what was missing. */

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/csv_p.h"
@@ -436,10 +437,8 @@ static void report_row(struct text_table *t, struct slice line, bool ambiguous)
 {
 	struct reader *r = t->r;
 	const char *again = kind_subtext(r, "again", r->shape->name);
-	struct diag *d = diag_error(
-		r->inv->diags, "FL091", locate_text(&r->locator, line),
-		ambiguous ? "spaces are missing in this row: its values could be in several columns" :
-		            "this row does not fit the headings of its table");
+	struct diag *d = diag_error(r->inv->diags, "FL091", locate_text(&r->locator, line),
+	                            ambiguous ? MSG_ROW_AMBIGUOUS : MSG_ROW_DOES_NOT_FIT);
 
 	if (again)
 		diag_hint(r->inv->diags, d, "this command prints JSON: %s", again);
@@ -457,7 +456,7 @@ static void report_incomplete_row(struct text_table *t)
 	if (!line.at || !may_be_row(t, line))
 		return;
 	if (is_last_line(t, line))
-		report_truncated(t->r, line, "the last row is not complete");
+		report_truncated(t->r, line, MSG_NETBOX_LAST_ROW_CUT);
 	else
 		report_row(t, line, false);
 }
@@ -690,7 +689,7 @@ struct text_table text_table_open(struct reader *r, const struct table_form *for
 		t.inside = jr_enter(r->json, JR_ARRAY);
 		t.single = r->json->event == JR_OBJECT;
 	} else if (!find_table(&t)) {
-		report_error(r, r->text, "this table has no headings");
+		report_error(r, r->text, MSG_TABLE_WITHOUT_HEADINGS);
 	} else if (t.records) {
 		read_record(&t);
 	} else {
@@ -799,7 +798,7 @@ void text_table_close(struct text_table *t)
 	static const struct doubt_form open_frame = {
 		.id = "table", .reading = READING_MORE, .text = "the table in {file} lacks rows or its end",
 		.fix = "copy the whole table",
-		.message = "the table is not whole: rows of it are missing, or its end is",
+		.message = MSG_TABLE_CUT,
 	};
 
 	if (t->partial)

@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/path.h"
 #include "base/text.h"
 #include "exports/inventory.h"
@@ -129,7 +130,7 @@ bool exports_combine(struct exports *e, bool refers)
 {
 	if (!e->files.len && e->settings.len) {
 		struct diag *d = diag_error(&e->diags, "FL092", (struct src_pos){.file = 1},
-		                            "the file has only settings");
+		                            MSG_ONLY_SETTINGS);
 		diag_hint(&e->diags, d, "add the placement file or the cluster's other exports");
 		return false;
 	}
@@ -158,7 +159,7 @@ static bool has_shards(struct exports *e)
 	if (e->inv.shards.len > 1 || e->allows_no_shards || e->inv.options.uses_all_pods)
 		return true;
 	d = diag_add(&e->diags, "FL092", SEVERITY_ERROR, (struct src_pos){.file = 1},
-	             "the exports list machines, but no shards or members, so there is nothing to check");
+	             MSG_ONLY_MACHINES);
 	if (has_room_to_check(&e->source, false))
 		diag_hint(&e->diags, d, "'faultline check' shows whether these pods have room after a failure");
 	else

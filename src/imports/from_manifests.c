@@ -6,6 +6,7 @@
 
 #include "analysis/analysis.h"
 #include "analysis/survive.h"
+#include "base/messages.h"
 #include "base/path.h"
 #include "imports/from_exports.h"
 #include "imports/imported.h"
@@ -132,8 +133,7 @@ bool manifests_to_placement(const struct cluster *cluster, const char *nodes,
 		if (write_placement(m, nodes, ret))
 			keep_positions(m, ret_imported);
 		else
-			diag_error(diags, "FL092", ((struct src_pos){.file = 1}),
-			           "these manifests have no workloads with replicas, so there is nothing to place");
+			diag_error(diags, "FL092", ((struct src_pos){.file = 1}), MSG_NO_WORKLOADS);
 	}
 	manifests_free(m);
 	return !diags->errors;

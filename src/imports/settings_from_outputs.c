@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory.h"
 #include "exports/setting_output.h"
 #include "imports/from_exports.h"
@@ -37,7 +38,7 @@ static void report_unknown_services(const struct model *m, const struct source *
 	while ((line = next_unknown_service(output->text, output->len, m, line)) != 0) {
 		struct diag *d = diag_add(diags, "FL099", SEVERITY_WARNING,
 		                          (struct src_pos){.line = line, .col = 1, .file = output->file},
-		                          "no service has the name of these settings, so they are not used");
+		                          MSG_SETTINGS_UNUSED);
 		diag_hint(diags, d, "write the name that the service has here: '+ : %s'",
 		          m->nservices ? str_text(m->strings, m->services[0].name) : "NAME");
 	}
@@ -51,8 +52,7 @@ static void report_unused_setting(struct exports *e, const struct assumed_settin
 	const struct src_pos pos = {is->line, is->col, pos_width(strlen(a->names[0])), file};
 
 	sb_add_expected_setting(&expected, a->expect[0]);
-	struct diag *d = diag_add(&e->diags, "FL096", SEVERITY_WARNING, pos,
-	                          "'%s' is %s, which can't be imported, so results are those for %s",
+	struct diag *d = diag_add(&e->diags, "FL096", SEVERITY_WARNING, pos, MSG_SETTING_NOT_IMPORTABLE,
 	                          a->names[0], *is->value ? is->value : "empty", sb_text(&expected));
 	if (!a->fixed)
 		diag_hint(&e->diags, d, "set '%s' in a placement file", a->set_by ? a->set_by : a->names[0]);
@@ -74,9 +74,8 @@ static void compare_with_export(struct exports *e, const struct model *m, uint32
 
 		sb_add_expected_setting(&expected, a->expect[0]);
 		diag_hint(&e->diags,
-		          diag_add(&e->diags, "FL096", SEVERITY_WARNING, pos,
-		                   "'%s' is %s, but results are those for %s, as in the export", a->names[0],
-		                   *is.value ? is.value : "empty", sb_text(&expected)),
+		          diag_add(&e->diags, "FL096", SEVERITY_WARNING, pos, MSG_SETTING_OVERRIDDEN,
+		                   a->names[0], *is.value ? is.value : "empty", sb_text(&expected)),
 		          "run the commands again, so that all outputs are from the same time");
 	}
 }
@@ -108,8 +107,9 @@ static void take_setting(struct exports *e, struct found_service *s, const struc
 static void doubt_unused_settings(struct inventory *inv)
 {
 	static const struct doubt_form unused = {
-		.id = "unused-settings", .reading = READING_MORE,
-		.text = "some settings are for a service that the exports don't have",
+		.id = "unused-settings",
+		.reading = READING_MORE,
+		.text = MSG_SETTINGS_WITHOUT_SERVICE,
 		.fix = "write the name that the service has here, as the warning says",
 	};
 
@@ -159,7 +159,7 @@ static void report_difference(const struct service *sv, const struct assumed_set
 	                          "'%s' should be %s, but is %s in the export", a->names[0],
 	                          sb_text(&expected), value);
 
-	diag_identity(diags, d, "the setting '%s' differs from the export", a->names[0]);
+	diag_identity(diags, d, ID_SETTING_DIFFERS, a->names[0]);
 	if (is->line) {
 		d->also = (struct src_pos){is->line, is->col, pos_width(strlen(a->names[0])), file};
 		d->also_message = "set here";

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "base/messages.h"
 #include "loader/loader_p.h"
 #include "model/level_names.h"
 
@@ -33,7 +34,7 @@ void read_probability(struct loader *l, void *target, const struct field *field)
 	if (value >= 0 && value <= 1)
 		*p = value;
 	else
-		error_at(l, BAD_NUMBER, s.pos, "'%s' is not a probability from 0 to 1", shown(l, s.text));
+		error_at(l, BAD_NUMBER, s.pos, MSG_BAD_PROBABILITY, shown(l, s.text));
 }
 
 void read_positive_duration(struct loader *l, void *target, const struct field *field)
@@ -43,7 +44,7 @@ void read_positive_duration(struct loader *l, void *target, const struct field *
 
 	read_duration(l, target, field);
 	if (!*d)
-		error_at(l, BAD_DURATION, pos, "'%s' can't be 0", field->name);
+		error_at(l, BAD_DURATION, pos, MSG_ZERO_VALUE, field->name);
 }
 
 void read_positive_amount(struct loader *l, void *target, const struct field *field)
@@ -57,22 +58,21 @@ void read_positive_amount(struct loader *l, void *target, const struct field *fi
 		parse_rate(l, take_text(l, "a rate"), amount);
 	if (*amount != 0)
 		return;
-	error_at(l, BAD_NUMBER, pos, "'%s' can't be 0", field->name);
+	error_at(l, BAD_NUMBER, pos, MSG_ZERO_VALUE, field->name);
 	*amount = AMOUNT_NONE;
 }
 
 void read_price(struct loader *l, void *target, const struct field *field)
 {
 	double *price = FIELD_TARGET(target, field);
-	struct scalar s = take_text(l, "a price per GB, as a decimal number");
+	struct scalar s = take_text(l, MSG_A_PRICE);
 
 	if (!s.text)
 		return;
 	if (is_decimal(s.text) && strtod(s.text, NULL) <= MOST_PRICE)
 		*price = strtod(s.text, NULL);
 	else
-		error_at(l, BAD_NUMBER, s.pos, "'%s' is not a price per GB from 0 to %d", shown(l, s.text),
-		         MOST_PRICE);
+		error_at(l, BAD_NUMBER, s.pos, MSG_BAD_PRICE, shown(l, s.text), MOST_PRICE);
 }
 
 RECORD(attribute,
@@ -99,7 +99,7 @@ static domain_id attributed_domain(struct loader *l, const struct entry *entry)
 
 	if (p == NO_PLACE || p < l->builder.model->ndomains)
 		return p;
-	struct diag *d = error_at(l, NOT_A_TREE_DOMAIN, entry->pos, "'%s' is a shared domain",
+	struct diag *d = error_at(l, NOT_A_TREE_DOMAIN, entry->pos, MSG_IS_SHARED_DOMAIN,
 	                          shown_name(&l->errors, entry->name, entry->len));
 	add_hint(l, d, "set its attributes next to 'members', under 'shared'");
 	return NO_DOMAIN;

@@ -1,4 +1,5 @@
 /* custom_rules - reads the section `rules`: custom rules in SQL, which the layer `query` checks */
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 struct rule_text {
@@ -25,7 +26,7 @@ void read_custom_rules(struct loader *l)
 	struct model *m = l->builder.model;
 	VEC(struct custom_rule) all = {0};
 
-	SECTION_EACH(e, l, SECTION_RULES, "a mapping from rule names to rules") {
+	SECTION_EACH(e, l, SECTION_RULES, MSG_A_RULE_MAPPING) {
 		struct arena *arena = &m->arena;
 		struct custom_rule rule = {.name = arena_strndup(arena, e.now.name, e.now.len),
 		                           .pos = e.now.pos};
@@ -35,8 +36,7 @@ void read_custom_rules(struct loader *l)
 		check_name(l, "rule", e.now.name, e.now.len, e.now.pos);
 		record_read(l, &rule_record, &text, seen);
 		if (!seen[0].line && !is_at(l, EVENT_STOP))
-			error_at(l, MISSING_KEY, e.now.pos,
-			         "a custom rule requires 'sql', a query whose rows are findings");
+			error_at(l, MISSING_KEY, e.now.pos, MSG_RULE_WITHOUT_SQL);
 		rule.sql = arena_strdup(arena, text.sql.text ? text.sql.text : "");
 		rule.sql_pos = text.sql.pos;
 		rule.message = text.message.text ? arena_strdup(arena, text.message.text) : NULL;

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 struct need_text {
@@ -30,7 +31,7 @@ static enum need_mode read_mode(struct loader *l, struct scalar word)
 
 	if (!word.text)
 		return NEED_PASS;
-	const int mode = parse_word(l, UNKNOWN_WORD, "dependency mode", word, need_mode_names);
+	const int mode = parse_word(l, UNKNOWN_WORD, MSG_A_DEPENDENCY_MODE, word, need_mode_names);
 	if (mode >= 0)
 		return (enum need_mode)mode;
 	struct diag *d = load_error_at(&l->errors, word.pos);
@@ -45,11 +46,11 @@ static uint8_t read_in(struct loader *l, struct scalar in, enum need_mode mode)
 	uint8_t level = in.text ? find_level(l, in.text, strlen(in.text), in.pos) : 0;
 
 	if (level == LEVEL_SHARED) {
-		error_at(l, UNKNOWN_LEVEL, in.pos, "'in' does not support shared domains");
+		error_at(l, UNKNOWN_LEVEL, in.pos, MSG_NEED_IN_SHARED);
 		return 0;
 	}
 	if (level && mode != NEED_PASS && mode != NEED_DOWN) {
-		struct diag *d = error_at(l, CLASHING_KEYS, in.pos, "mode '%s' does not support 'in'",
+		struct diag *d = error_at(l, CLASHING_KEYS, in.pos, MSG_NEED_MODE_WITHOUT_IN,
 		                          need_mode_names[mode]);
 		add_hint(l, d, "'in' is supported only by 'pass' and 'down'");
 		return 0;
@@ -72,7 +73,7 @@ void read_needs(struct loader *l, void *target, const struct field *field)
 			                                      .is_plain = true});
 		return;
 	}
-	ENTRIES_EACH(e, l, "a list of services, or a mapping from services to dependency modes") {
+	ENTRIES_EACH(e, l, MSG_A_NEED_LIST) {
 		size_t before = l->errors.count;
 		struct raw_need need = {.service = service, .name = {e.now.name, e.now.pos}};
 		struct need_text text = {0};
@@ -106,8 +107,7 @@ void check_needs(struct loader *l, uint32_t service)
 
 		if (m->domains[r->domain].level >= deepest->level)
 			continue;
-		struct diag *d = error_at(l, ABOVE_NEED, r->pos,
-		                          "replica on '%s' is above the level '%s' used by a dependency",
+		struct diag *d = error_at(l, ABOVE_NEED, r->pos, MSG_REPLICA_ABOVE_NEED,
 		                          shown(l, place_name(m, r->domain)),
 		                          shown(l, m->levels[deepest->level - 1]));
 		load_error_also(d, deepest->name.pos, "the dependency");
@@ -135,8 +135,7 @@ static void report_unknown_need(struct loader *l, struct scalar name)
 	if (may_suggest(&l->errors, l->services.len))
 		for (size_t i = 0; i < l->services.len; i++)
 			suggest_offer(&s, str_text(l->builder.model->strings, l->services.at[i].name));
-	struct diag *d = error_at(l, UNKNOWN_NEED, name.pos, "unknown service '%s'",
-	                          shown(l, name.text));
+	struct diag *d = error_at(l, UNKNOWN_NEED, name.pos, MSG_UNKNOWN_SERVICE, shown(l, name.text));
 	load_error_suggest(&l->errors, d, &s);
 }
 
@@ -203,7 +202,7 @@ static void report_cycle(struct loader *l, const struct walk *w, const struct ne
 	str_id name = l->services.at[need->service].name;
 	sb_addf(&cycle, " needs %s%s", i < w->path.len ? "\xe2\x80\xa6 needs " : "",
 	        shown(l, str_text(l->builder.model->strings, name)));
-	struct diag *d = error_at(l, CIRCULAR_NEEDS, need->pos, "circular dependency: %s",
+	struct diag *d = error_at(l, CIRCULAR_NEEDS, need->pos, MSG_CIRCULAR_DEPENDENCY,
 	                          sb_text(&cycle));
 	add_hint(l, d, "one of them can use the mode 'start' (needed only at startup)");
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 /* ---- stated doubts ---- */
@@ -128,10 +129,10 @@ static void list_stated(struct loader *l, const struct stated_doubt *stated)
 	uint32_t service = stated->service ? find_loaded_service(l, stated->service) : NO_SERVICE;
 
 	if (stated->service && service == NO_SERVICE && !is_at(l, EVENT_STOP))
-		error_at(l, UNKNOWN_WORD, stated->service_pos, "no service is named '%s'",
+		error_at(l, UNKNOWN_WORD, stated->service_pos, MSG_DOUBT_UNKNOWN_SERVICE,
 		         shown(l, stated->service));
 	if (d.restarts && find_loaded_service(l, d.restarts) == NO_SERVICE && !is_at(l, EVENT_STOP))
-		error_at(l, UNKNOWN_WORD, d.pos, "no service is named '%s'", shown(l, d.restarts));
+		error_at(l, UNKNOWN_WORD, d.pos, MSG_DOUBT_UNKNOWN_SERVICE, shown(l, d.restarts));
 	if (d.reading == READING_VALUE)
 		return;
 	if (d.reading == READING_NONE || d.reading == READING_LEADER)

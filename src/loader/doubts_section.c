@@ -2,6 +2,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/doubts_p.h"
 #include "loader/loader_p.h"
 
@@ -85,14 +86,13 @@ static void parse_pod_keys(struct loader *l, const struct doubt_text *d, struct 
 	                         ret->reading == READING_EVICTION;
 
 	if (d->spare.text && !counts_pods)
-		error_at(l, UNKNOWN_WORD, d->spare.pos,
-		         "'spare' requires the reading 'more', 'budget' or 'eviction'");
+		error_at(l, UNKNOWN_WORD, d->spare.pos, MSG_DOUBT_SPARE);
 	else if (d->spare.text)
 		parse_number(l, d->spare, 0, UINT32_MAX - 1, &ret->spare);
 	if (d->movable.text)
 		ret->is_movable = parse_word(l, UNKNOWN_WORD, "value", d->movable, truths) > 0;
 	if (d->restarts.text && ret->reading != READING_MORE)
-		error_at(l, UNKNOWN_WORD, d->restarts.pos, "'restarts' requires the reading 'more'");
+		error_at(l, UNKNOWN_WORD, d->restarts.pos, MSG_DOUBT_RESTARTS);
 	else
 		ret->restarts = d->restarts.text;
 }
@@ -124,8 +124,7 @@ static void add_from_text(struct loader *l, const struct entry *entry, const str
 static void check_and_add(struct loader *l, const struct entry *entry, const struct doubt_text *d)
 {
 	if (!(d->text.text || d->assumes.text) || !d->reading.text) {
-		error_at(l, MISSING_KEY, entry->pos,
-		         "a doubt requires 'text', what is unknown, and 'reading', what could be the case");
+		error_at(l, MISSING_KEY, entry->pos, MSG_DOUBT_INCOMPLETE);
 		return;
 	}
 	int reading = parse_reading(l, d->reading);
@@ -133,8 +132,8 @@ static void check_and_add(struct loader *l, const struct entry *entry, const str
 		return;
 	const char *missing = missing_keys(d, (enum doubt_reading)reading);
 	if (missing)
-		error_at(l, MISSING_KEY, d->reading.pos, "the reading '%s' requires %s",
-		         reading_names[reading], missing);
+		error_at(l, MISSING_KEY, d->reading.pos, MSG_READING_INCOMPLETE, reading_names[reading],
+		         missing);
 	else
 		add_from_text(l, entry, d, (enum doubt_reading)reading);
 }

@@ -1,6 +1,7 @@
 /* exercise_section - reads the section `exercise`, after the services that it refers to */
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/loader_p.h"
 #include "model/exercise.h"
 #include "model/level_names.h"
@@ -39,12 +40,9 @@ static void read_settings(struct loader *l, void *target, const struct field *fi
 
 		setting.values = take_allowed_words(l, "an allowed value");
 		if (lists_replicas(setting.key))
-			error_at(l, UNKNOWN_KEY, e.now.pos,
-			         "'%s' doesn't belong in 'choose': students always place the replicas",
-			         setting.key);
+			error_at(l, UNKNOWN_KEY, e.now.pos, MSG_CHOOSE_REPLICAS, setting.key);
 		else if (!setting.values.n)
-			error_at(l, MISSING_KEY, e.now.pos, "'%s' requires a list of allowed values",
-			         shown(l, setting.key));
+			error_at(l, MISSING_KEY, e.now.pos, MSG_CHOOSE_WITHOUT_VALUES, shown(l, setting.key));
 		vec_push(&settings, setting);
 	}
 	service->settings = ARENA_MOVE(&l->model->arena, &settings, &service->nsettings);
@@ -128,11 +126,10 @@ static bool add_case(struct loader *l, struct run_draft *run)
 	struct arena *arena = &l->model->arena;
 	struct scenario scenario = {.name = text_of_case(l->model, run), .pos = run->entry.pos};
 	step_list steps = {0};
-	const char *why = "step without actions";
+	const char *why = MSG_EMPTY_STEP;
 
 	if (run->cases.len == MAX_CASES) {
-		error_at(l, BAD_SCENARIO, scenario.pos, "this entry has more than %d cases: use 'any' with "
-		         "a level that has fewer domains", MAX_CASES);
+		error_at(l, BAD_SCENARIO, scenario.pos, MSG_TOO_MANY_CASES, MAX_CASES);
 		return false;
 	}
 	bool is_valid = actions_parse_text(l->model, scenario.name, arena, &steps, &why) && steps.len;
@@ -179,11 +176,9 @@ static struct required_run read_required_run(struct loader *l, struct scalar ent
 
 	find_wildcards(l, &run);
 	if (run.wildcards.len > MAX_WILDCARDS)
-		error_at(l, BAD_SCENARIO, entry.pos, "an entry can have 'any' at most %d times",
-		         MAX_WILDCARDS);
+		error_at(l, BAD_SCENARIO, entry.pos, MSG_TOO_MANY_ANY, MAX_WILDCARDS);
 	else if (add_cases(l, &run, 0) && !run.cases.len)
-		error_at(l, BAD_SCENARIO, entry.pos, "each 'any' needs a domain of its own, and the "
-		         "topology has too few of this level");
+		error_at(l, BAD_SCENARIO, entry.pos, MSG_ANY_LACKS_DOMAINS);
 	required.cases = ARENA_MOVE(arena, &run.cases, &required.ncases);
 	vec_free(&run.wildcards);
 	return required;
@@ -198,8 +193,8 @@ static void read_runs_after(struct loader *l, void *target, const struct field *
 	(void)field;
 	take_texts(l, &texts, "actions such as 'isolate east'");
 	if (texts.len > MAX_RUNS_AFTER) {
-		error_at(l, BAD_SCENARIO, texts.at[MAX_RUNS_AFTER].pos,
-		         "'runs_after' can have at most %d entries", MAX_RUNS_AFTER);
+		error_at(l, BAD_SCENARIO, texts.at[MAX_RUNS_AFTER].pos, MSG_TOO_MANY_RUNS_AFTER,
+		         MAX_RUNS_AFTER);
 		return;
 	}
 	VEC_EACH(text, &texts)
@@ -230,8 +225,7 @@ static void read_assigned_services(struct loader *l, void *target, const struct 
 			.service = service_named(l->model, e.now.name, e.now.len), .pos = e.now.pos};
 
 		if (service.service == NO_SERVICE)
-			error_at(l, UNKNOWN_WORD, e.now.pos, "the exercise needs a service '%s' in 'services'",
-			         shown(l, e.now.name));
+			error_at(l, UNKNOWN_WORD, e.now.pos, MSG_EXERCISE_LACKS_SERVICE, shown(l, e.now.name));
 		record_read(l, &assigned_record, &service, NULL);
 		vec_push(&draft->services, service);
 	}
@@ -266,7 +260,7 @@ void read_exercise(struct loader *l)
 
 	record_read(l, &exercise_record, &draft, NULL);
 	if (l->errors.count == errors_before && (!draft.task.text || !draft.services.len))
-		error_at(l, MISSING_KEY, pos, "an exercise requires 'task' and 'services'");
+		error_at(l, MISSING_KEY, pos, MSG_EXERCISE_INCOMPLETE);
 	if (draft.max_machines.text)
 		parse_number(l, draft.max_machines, 1, MAX_DOMAINS, &exercise->max_machines);
 	exercise->task = arena_strdup(arena, draft.task.text ? draft.task.text : "");

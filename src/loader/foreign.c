@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/exports.h"
 #include "loader/loader_p.h"
 
@@ -114,7 +115,7 @@ static struct diag *explain(struct load_errors *f, const char *text)
 {
 	struct diag *d = load_error(f, FOREIGN_FILE, (struct src_pos){0}, "%s", text);
 
-	diag_identity(f->diags, d, "the file has no key 'faultline' at its top level");
+	diag_identity(f->diags, d, ID_NO_VERSION);
 	return d;
 }
 

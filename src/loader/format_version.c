@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/loader.h"
 #include "loader/loader_p.h"
 
@@ -23,13 +24,10 @@ static bool check_version(struct load_errors *f, struct events *es)
 	if (es->now.kind == EVENT_STOP)
 		return false;
 	if (*text && !text[strspn(text, "0123456789")] && strtoul(text, NULL, 10) > 1) {
-		load_error(f, NEWER_VERSION, pos,
-		           "'faultline: %s' requires a newer version of faultline; this one supports version 1",
-		           shown_text(f, text));
+		load_error(f, NEWER_VERSION, pos, MSG_NEWER_VERSION, shown_text(f, text));
 		return false;
 	}
-	struct diag *d =
-		load_error(f, BAD_VERSION, pos, "'%s' is not a format version", shown_text(f, text));
+	struct diag *d = load_error(f, BAD_VERSION, pos, MSG_BAD_VERSION, shown_text(f, text));
 	load_error_hint(f, d, "write 'faultline: 1'");
 	return false;
 }
@@ -46,10 +44,10 @@ bool explain_version(struct load_errors *f, const struct source *source)
 		return false;
 	pos.width = pos_width(utf8_count(text, len));
 	if (!memcmp(text, "faultline:", strlen("faultline:"))) {
-		d = load_error(f, SEVERAL_DOCUMENTS, pos, "'faultline' is not in the first document");
+		d = load_error(f, SEVERAL_DOCUMENTS, pos, MSG_VERSION_NOT_FIRST);
 		load_error_hint(f, d, "remove everything above it, including the line '---'");
 	} else {
-		d = load_error(f, BAD_VERSION, pos, "'%s' is not the key 'faultline'",
+		d = load_error(f, BAD_VERSION, pos, MSG_VERSION_MISSPELLED,
 		               shown_name(f, text, strcspn(text, ":\r\n")));
 		load_error_hint(f, d, "write 'faultline: 1' in lower case, with one ordinary space");
 	}

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/glob.h"
+#include "base/messages.h"
 #include "exports/exports.h"
 #include "loader/doubts_p.h"
 #include "loader/system/system_p.h"
@@ -69,21 +70,19 @@ static void read_level_keys(struct loader *l, void *target, const struct field *
 	struct from_text *from = target;
 
 	(void)field;
-	ENTRIES_EACH(e, l, "a mapping from levels to labels or columns") {
+	ENTRIES_EACH(e, l, MSG_A_LEVEL_MAPPING) {
 		struct scalar key = take_text(l, "the name of a label or column");
 		if (key.text)
 			vec_push(&from->levels, arena_printf(&l->arena, "%s=%s", e.now.name, key.text));
 	}
 }
 
-RECORD(from, "a mapping with 'file', the exported file", NULL,
-	{"file", read_files, offsetof(struct from_text, files)},
-	{"kind", read_setting, offsetof(struct from_text, kind)},
-	{"levels", read_level_keys, 0},
-	{"only", read_text_array, offsetof(struct from_text, only)},
-	{"except", read_text_array, offsetof(struct from_text, except)},
-	{"names", read_setting, offsetof(struct from_text, names)},
-	{"service", read_setting, offsetof(struct from_text, service)});
+RECORD(from, MSG_A_FROM_MAPPING, NULL, {"file", read_files, offsetof(struct from_text, files)},
+       {"kind", read_setting, offsetof(struct from_text, kind)}, {"levels", read_level_keys, 0},
+       {"only", read_text_array, offsetof(struct from_text, only)},
+       {"except", read_text_array, offsetof(struct from_text, except)},
+       {"names", read_setting, offsetof(struct from_text, names)},
+       {"service", read_setting, offsetof(struct from_text, service)});
 enum { FROM_FILE, FROM_KIND, FROM_LEVELS, FROM_FIELDS = COUNT_OF(from_fields) };
 
 static void check_kind(struct loader *l, struct scalar kind)
@@ -92,7 +91,7 @@ static void check_kind(struct loader *l, struct scalar kind)
 
 	if (!kind.text || export_kind_exists(kind.text, &near))
 		return;
-	struct diag *d = error_at(l, UNKNOWN_WORD, kind.pos, "unknown export kind '%s'",
+	struct diag *d = error_at(l, UNKNOWN_WORD, kind.pos, MSG_UNKNOWN_EXPORT_KIND,
 	                          shown(l, kind.text));
 	if (near)
 		add_hint(l, d, "did you mean '%s'?", near);
@@ -378,7 +377,7 @@ static void store_service_settings(struct loader *l, const struct imported_expor
 		t->contents->selected = t->pos;
 	if (any || !t->service.text)
 		return;
-	struct diag *d = error_at(l, NO_SHARDS, t->service.pos, "the export has no service '%s'",
+	struct diag *d = error_at(l, NO_SHARDS, t->service.pos, MSG_EXPORT_LACKS_SERVICE,
 	                          shown(l, t->service.text));
 	if (s.best)
 		load_error_suggest(&l->errors, d, &s);
@@ -418,9 +417,8 @@ void report_services_left_out(struct loader *l)
 			continue;
 		const char *more = n == 1 ? "" : arena_printf(&l->arena, " and %u more", n - 1);
 		struct diag *d = diag_add(l->errors.diags, load_codes[LEFT_OUT_OF_EXPORT].code,
-		                          SEVERITY_NOTE, r->selected,
-		                          "the export also has '%s'%s, which no service here imports",
-		                          shown(l, first), more);
+		                          SEVERITY_NOTE, r->selected, MSG_EXPORT_HAS_MORE, shown(l, first),
+		                          more);
 		add_hint(l, d, "add a service with 'service: %s'", shown(l, first));
 		add_stated_doubt(l, &(struct stated_doubt){.doubt = {
 			.id = arena_printf(&l->arena, "left-out-%u", r->selected.line), .text = d->message,
@@ -442,10 +440,10 @@ struct imported_export *import_exports(struct loader *l, bool topology, struct s
 	t->pos = pos;
 	record_read(l, &from_record, &from, seen);
 	if (!seen[FROM_FILE].line && !is_at(l, EVENT_STOP))
-		error_at(l, MISSING_KEY, t->pos, "'from' requires 'file', the exported file");
+		error_at(l, MISSING_KEY, t->pos, MSG_FROM_WITHOUT_FILE);
 	for (size_t i = FROM_LEVELS; i < FROM_FIELDS; i++)
 		if (seen[i].line && (i == FROM_LEVELS) != t->topology)
-			error_at(l, UNKNOWN_KEY, seen[i], "'%s' is valid only for %s", from_fields[i].name,
+			error_at(l, UNKNOWN_KEY, seen[i], MSG_FROM_KEY_MISPLACED, from_fields[i].name,
 			         t->topology ? "a service" : "the topology");
 	check_kind(l, from.kind);
 	t->names = from.names;
@@ -553,8 +551,7 @@ static domain_id find_machine(struct loader *l, const struct imported_export *t,
 	if (found != NO_DOMAIN || (m->flags & FOUND_PLACEHOLDER))
 		return found;
 	struct src_pos pos = m->pos.line ? m->pos : t->pos;
-	struct diag *d = error_at(l, NO_DOMAIN_FOR_MACHINE, pos,
-	                          "'%s' matches no domain or several domains in the topology",
+	struct diag *d = error_at(l, NO_DOMAIN_FOR_MACHINE, pos, MSG_FROM_DOMAIN_UNCLEAR,
 	                          shown(l, t->names.text ? mapped_name(l, t, m) : own->reference));
 	load_error_also(d, t->pos, "imported here");
 	if (m->number)

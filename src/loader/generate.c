@@ -1,6 +1,7 @@
 /* generate - reads the key `generate`, and adds the shards that its rule places */
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/loader_p.h"
 #include "model/placement.h"
 
@@ -42,16 +43,16 @@ static void read_roles(struct loader *l, void *target, const struct field *field
 	order_by_role(l, l->roles.at, NULL, l->roles.len);
 }
 
-RECORD(generate, "a list of replicas, or 'generate'", NULL,
-	{"count", read_setting, offsetof(struct generate, count)},
-	{"replicas", read_setting, offsetof(struct generate, replicas)},
-	{"roles", read_roles, offsetof(struct generate, roles)},
-	{"spread", read_spread, offsetof(struct generate, spread)},
-	{"level", read_setting, offsetof(struct generate, level)},
-	{"in", read_inside, offsetof(struct generate, inside)},
-	{"method", read_setting, offsetof(struct generate, method)},
-	{"scatter", read_setting, offsetof(struct generate, scatter)},
-	{"seed", read_setting, offsetof(struct generate, seed)});
+RECORD(generate, MSG_A_REPLICA_LIST, NULL,
+       {"count", read_setting, offsetof(struct generate, count)},
+       {"replicas", read_setting, offsetof(struct generate, replicas)},
+       {"roles", read_roles, offsetof(struct generate, roles)},
+       {"spread", read_spread, offsetof(struct generate, spread)},
+       {"level", read_setting, offsetof(struct generate, level)},
+       {"in", read_inside, offsetof(struct generate, inside)},
+       {"method", read_setting, offsetof(struct generate, method)},
+       {"scatter", read_setting, offsetof(struct generate, scatter)},
+       {"seed", read_setting, offsetof(struct generate, seed)});
 
 /* Returns the position of a key, or `rule` if it isn't set. */
 static struct src_pos key_position(const struct generate *g, const char *key, struct src_pos rule)
@@ -71,25 +72,22 @@ static void resolve_size(struct loader *l, struct generate *g, struct src_pos po
 	if (g->count.text)
 		parse_number(l, g->count, 1, MAX_GENERATED, &g->nshards);
 	else
-		error_at(l, MISSING_KEY, pos, "'generate' requires 'count', the number of shards");
+		error_at(l, MISSING_KEY, pos, MSG_GENERATE_WITHOUT_COUNT);
 	if (g->replicas.text && !parse_number(l, g->replicas, 1, MAX_PLACED, &g->rule.replicas))
 		return;
 	if (!g->replicas.text && !g->roles.line) {
-		error_at(l, MISSING_KEY, pos,
-		         "'generate' requires 'replicas', the number of replicas per shard");
+		error_at(l, MISSING_KEY, pos, MSG_GENERATE_WITHOUT_REPLICAS);
 	} else if (!g->replicas.text) {
 		g->rule.replicas = nroles;
 		if (nroles < 1 || nroles > MAX_PLACED)
-			error_at(l, BAD_NUMBER, g->roles,
-			         "'generate' supports 1 to %u replicas per shard, not %u", MAX_PLACED, nroles);
+			error_at(l, BAD_NUMBER, g->roles, MSG_GENERATE_REPLICA_COUNT, MAX_PLACED, nroles);
 	} else if (g->roles.line && nroles != g->rule.replicas) {
-		error_at(l, CLASHING_KEYS, g->roles, "%u roles for %u replicas; list one role per replica",
-		         nroles, g->rule.replicas);
+		error_at(l, CLASHING_KEYS, g->roles, MSG_GENERATE_ROLE_COUNT, nroles, g->rule.replicas);
 	}
 	while (!g->roles.line && l->roles.len < g->rule.replicas)
 		vec_push(&l->roles, ROLE_UNSET);
 	if (g->roles.line && nroles && !has_voter(l->roles.at, nroles, false))
-		error_at(l, NO_VOTER, g->roles, "the generated shards have no voter");
+		error_at(l, NO_VOTER, g->roles, MSG_GENERATE_WITHOUT_VOTER);
 	l->leaderless |= !has_voter(l->roles.at, l->roles.len, true);
 }
 
@@ -107,8 +105,7 @@ static void resolve_method(struct loader *l, struct generate *g)
 	g->rule.scatter = g->rule.replicas - 1;
 	if (g->scatter.text && parse_number(l, g->scatter, 1, MAX_SCATTER, &g->rule.scatter) &&
 	    method >= 0 && method != PLACE_COPYSET)
-		error_at(l, CLASHING_KEYS, g->scatter.pos,
-		         "'scatter' is valid only with 'method: copyset', not '%s'", methods[method]);
+		error_at(l, CLASHING_KEYS, g->scatter.pos, MSG_SCATTER_WITHOUT_COPYSET, methods[method]);
 	if (g->seed.text && parse_number(l, g->seed, 0, MAX_SEED, &seed))
 		g->rule.seed = seed;
 }
@@ -119,10 +116,9 @@ static void resolve_spread(struct loader *l, struct generate *g)
 		uint32_t *most = goal->level == LEVEL_SHARED ? NULL : &g->rule.most[goal->level];
 
 		if (!most)
-			error_at(l, BAD_SPREAD, goal->pos, "'generate' can't spread over shared domains");
+			error_at(l, BAD_SPREAD, goal->pos, MSG_GENERATE_SHARED_SPREAD);
 		else if (goal->kind != SPREAD_AT_MOST)
-			error_at(l, BAD_SPREAD, goal->pos,
-			         "'generate' requires a number here: the maximum number of replicas per domain");
+			error_at(l, BAD_SPREAD, goal->pos, MSG_GENERATE_SPREAD_NUMBER);
 		else if (!*most || goal->count < *most)
 			*most = goal->count;
 	}
@@ -138,7 +134,7 @@ static unsigned candidate_level(struct loader *l, const struct generate *g)
 
 	if (level != LEVEL_SHARED)
 		return level;
-	error_at(l, UNKNOWN_LEVEL, g->level.pos, "'generate' can't place replicas on shared domains");
+	error_at(l, UNKNOWN_LEVEL, g->level.pos, MSG_GENERATE_ON_SHARED);
 	return 0;
 }
 
@@ -190,9 +186,8 @@ static void report_no_room(struct loader *l, const struct generate *g, uint32_t 
 	bool limited = room < g->rule.ncandidates;
 	struct diag *d = load_error(
 		&l->errors, NO_ROOM, key_position(g, limited ? "spread" : "replicas", pos),
-		"%s%s%u replicas per shard don't fit on %u domains; only %u can be placed",
-		limited ? "spread like this, " : "", g->inside.len ? "inside 'in', " : "", g->rule.replicas,
-		g->rule.ncandidates, room);
+		MSG_GENERATE_NO_ROOM, limited ? "spread like this, " : "",
+		g->inside.len ? "inside 'in', " : "", g->rule.replicas, g->rule.ncandidates, room);
 
 	add_hint(l, d, limited ?
 	             "use fewer replicas, or allow more per domain in 'spread'" :
@@ -205,9 +200,8 @@ static bool check_scatter(struct loader *l, const struct generate *g)
 
 	if (!g->scatter.text || g->rule.scatter <= others)
 		return true;
-	struct diag *d = error_at(l, NO_ROOM, g->scatter.pos,
-	                          "a scatter width of %u is impossible with %u domains; the maximum is %u",
-	                          g->rule.scatter, g->rule.ncandidates, others);
+	struct diag *d = error_at(l, NO_ROOM, g->scatter.pos, MSG_SCATTER_IMPOSSIBLE, g->rule.scatter,
+	                          g->rule.ncandidates, others);
 	add_hint(l, d, "reduce 'scatter', or use more domains");
 	return false;
 }
@@ -235,11 +229,9 @@ static bool add_shards(struct loader *l, const struct generate *g, struct placem
 static void report_too_much(struct loader *l, const struct generate *g, struct src_pos pos)
 {
 	bool sets = g->rule.method == PLACE_COPYSET;
-	struct diag *d =
-		error_at(l, TOO_MUCH_PLACING, key_position(g, sets ? "scatter" : "method", pos),
-	             "%s",
-	             sets ? "this scatter width is too expensive for so many domains" :
-	                    "'spread' excludes most domains of the ring for most shards");
+	struct diag *d = error_at(l, TOO_MUCH_PLACING,
+	                          key_position(g, sets ? "scatter" : "method", pos), "%s",
+	                          sets ? MSG_SCATTER_TOO_EXPENSIVE : MSG_RING_EXCLUDED);
 
 	add_hint(l, d,
 	         sets ? "reduce 'scatter': permutations times domains must not exceed 10,000,000" :

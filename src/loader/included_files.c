@@ -13,9 +13,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/messages.h"
 #include "base/path.h"
 #include "base/repository.h"
-#include "base/reworded.h"
 #include "loader/loader_p.h"
 
 /* The directory that contains all included files, determined at the first inclusion. */
@@ -149,8 +149,6 @@ struct include_request {
 	bool export;          /* must be in the directory of the including file or below it */
 };
 
-static const char too_many_files[] = "there are more than 4096 files"; /* MAX_FILES */
-
 static void report_not_included(const struct include_request *a, const char *why)
 {
 	const char *name = shown(a->l, a->written.text);
@@ -158,7 +156,7 @@ static void report_not_included(const struct include_request *a, const char *why
 	struct diag *d = error_at(a->l, BAD_INCLUDE, a->written.pos, "'%s' can't be %s: %s", name, verb,
 	                          why);
 
-	load_error_identity(&a->l->errors, d, "'%s' can't be %s: %s", name, verb, released_wording(why));
+	load_error_identity(&a->l->errors, d, ID_FILE_REFUSED, name, verb, message_identity(why));
 }
 
 /* Returns the real path of the file. If it isn't allowed, reports an error and returns NULL. */
@@ -173,9 +171,8 @@ static char *find_path(const struct include_request *a, const struct include_roo
 	sb_addf(&joined, "%s/%s", folder ? folder : "", a->written.text);
 	if (!folder || leads_above_root(a->written.text, depth_below(folder, top)) ||
 	    ((path = path_real(sb_text(&joined))) && !path_relative_to(path, top))) {
-		report_not_included(a, root->repository && !a->export ?
-		                           "it is outside the repository" :
-		                           "it is outside the file's directory");
+		report_not_included(
+			a, root->repository && !a->export ? MSG_OUTSIDE_REPOSITORY : MSG_OUTSIDE_DIRECTORY);
 		free(path);
 		path = NULL;
 	} else if (!path) {
@@ -196,7 +193,7 @@ static int open_found(const struct include_request *a, const struct include_root
 	const char *why = fd < 0 || fstat(fd, st) != 0 ? strerror(errno) :
 	                  S_ISREG(st->st_mode)         ? NULL :
 	                  S_ISDIR(st->st_mode)         ? strerror(EISDIR) :
-	                                                 "it is not a regular file";
+	                                                 MSG_NOT_REGULAR_FILE;
 
 	if (!why)
 		return fd;
@@ -239,7 +236,7 @@ static bool read_new(const struct include_request *a, int fd, const char *path,
 		return false;
 	}
 	struct other_source file = {.device = st->st_dev, .inode = st->st_ino, .path = xstrdup(path)};
-	const char *why = too_many_files;
+	const char *why = MSG_TOO_MANY_FILES;
 	CLEANUP(free_pointer) char *name = display_name(a->parent, a->written.text, &file);
 	bool ok = source_nfiles(a->l->source) < MAX_FILES &&
 	          source_read_from(&file.source, fd, name, &why);
@@ -262,7 +259,7 @@ static const struct source *find_on_disk(const struct include_request *a)
 		find_root(l->include_root, l->source);
 	}
 	if (!l->include_root->path) {
-		report_not_included(a, "can't find this file's directory");
+		report_not_included(a, MSG_NO_DIRECTORY);
 		return NULL;
 	}
 	CLEANUP(free_pointer) char *path = find_path(a, l->include_root);
@@ -297,7 +294,7 @@ static const struct source *find_in_provider(const struct include_request *a)
 		i.number++;
 	if (source_add_included(main, &i, sb_text(&name), sb_text(&text), text.len))
 		return source_file(main, i.number);
-	report_not_included(a, too_many_files);
+	report_not_included(a, MSG_TOO_MANY_FILES);
 	return NULL;
 }
 
@@ -312,17 +309,15 @@ const struct source *find_file(struct loader *l, const struct source *parent,
 	       (all[known].parent != parent->file || strcmp(all[known].written, written.text) != 0))
 		known++;
 	if (export && has_parent_part(written.text))
-		report_not_included(&a,
-		                    "'..' is not allowed: the file must be in this directory or below it");
+		report_not_included(&a, MSG_PARENT_DIRECTORY);
 	else if (known < n)
 		return source_file(l->source, all[known].number);
 	else if (*written.text == '/')
-		report_not_included(&a, export ? "paths are relative to the file that contains them" :
-		                                 "paths are relative to the including file");
+		report_not_included(&a, export ? MSG_ABSOLUTE_PATH : MSG_ABSOLUTE_INCLUDE);
 	else if (l->source->not_on_disk && l->source->provider)
 		return find_in_provider(&a);
 	else if (l->source->not_on_disk)
-		report_not_included(&a, "standard input has no directory to include files from");
+		report_not_included(&a, MSG_INCLUDE_FROM_STDIN);
 	else
 		return find_on_disk(&a);
 	return NULL;

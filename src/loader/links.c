@@ -1,4 +1,5 @@
 /* links - reads the section `links` */
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 struct link_text {
@@ -39,20 +40,18 @@ static void add_link(struct loader *l, struct links *links, const struct link_te
 	const struct model *m = l->builder.model;
 
 	if (text->between.len != 2) {
-		error_at(l, BAD_LINK, text->pos, "a link needs exactly two domains, not %zu",
-		         text->between.len);
+		error_at(l, BAD_LINK, text->pos, MSG_LINK_DOMAIN_COUNT, text->between.len);
 		return;
 	}
 	domain_id a = text->between.at[0], b = text->between.at[1];
 	if (domain_contains(m, a, b) || domain_contains(m, b, a)) {
-		error_at(l, BAD_LINK, text->pos, "one of the two domains contains the other");
+		error_at(l, BAD_LINK, text->pos, MSG_LINK_NESTED);
 		return;
 	}
 	uint64_t key = a < b ? hash_pair(a, b) : hash_pair(b, a);
 	uint32_t first = table_first(&links->seen, key);
 	if (first != TABLE_END) {
-		struct diag *d = error_at(l, DUPLICATE_NAME, text->pos,
-		                          "duplicate link between these domains");
+		struct diag *d = error_at(l, DUPLICATE_NAME, text->pos, MSG_DUPLICATE_LINK);
 		load_error_also(d, links->places.at[table_value(&links->seen, first)], "first linked here");
 		return;
 	}
@@ -76,9 +75,9 @@ static void read_link(struct loader *l, struct links *links)
 		for (int i = LINK_SAYS; i < LINK_FIELDS; i++)
 			says |= seen[i].line != 0;
 		if (!seen[LINK_BETWEEN].line)
-			error_at(l, MISSING_KEY, pos, "a link requires 'between'");
+			error_at(l, MISSING_KEY, pos, MSG_LINK_WITHOUT_BETWEEN);
 		if (!says)
-			error_at(l, MISSING_KEY, pos, "a link requires 'rtt', 'bandwidth' or 'price'");
+			error_at(l, MISSING_KEY, pos, MSG_LINK_WITHOUT_VALUE);
 	}
 	if (seen[LINK_BETWEEN].line && !text.errors && !is_at(l, EVENT_STOP))
 		add_link(l, links, &text);

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/guessed_levels.h"
 #include "yaml/encoding.h"
@@ -53,8 +54,7 @@ static void read_currency(struct loader *l, void *target, const struct field *fi
 	if (!s.text || !strcmp(s.text, *currency))
 		return;
 	if (**currency)
-		error_at(l, DISAGREEING_FILES, s.pos, "other files use the currency %s",
-		         shown(l, *currency));
+		error_at(l, DISAGREEING_FILES, s.pos, MSG_OTHER_CURRENCY, shown(l, *currency));
 	else
 		*currency = arena_strdup(&l->builder.model->arena, s.text);
 }
@@ -209,8 +209,7 @@ static void report_causes(struct loader *l)
 		if (!l->opened.at[i])
 			continue;
 		if (find_indented(l->opened.at[i], &pos, &name)) {
-			struct diag *d = error_at(l, WRONG_TYPE, pos,
-			                          "'%s' is indented, so it belongs to the section above it", name);
+			struct diag *d = error_at(l, WRONG_TYPE, pos, MSG_SECTION_INDENTED, name);
 			add_hint(l, d, "start it in the first column");
 			load_error_only(&l->errors, d);
 		}
@@ -328,8 +327,7 @@ static void read_included(struct loader *l, const struct source *source, struct 
 	enum load_result result = open_file(l, source, &file);
 
 	if (result == LOAD_FOREIGN) {
-		struct diag *d = error_at(l, BAD_INCLUDE, pos,
-		                          "the included file has no top-level key 'faultline'");
+		struct diag *d = error_at(l, BAD_INCLUDE, pos, MSG_INCLUDE_WITHOUT_VERSION);
 
 		add_hint(l, d, "included files need 'faultline: 1' too");
 	}
@@ -360,11 +358,9 @@ static void include_file(struct loader *l, struct scalar written)
 	if (before && before == l->file && before->appended)
 		return;
 	if (before && !before->read)
-		error_at(l, CIRCULAR_INCLUDE, written.pos, "'%s' includes this file, or is this file",
-		         shown(l, written.text));
+		error_at(l, CIRCULAR_INCLUDE, written.pos, MSG_CIRCULAR_INCLUDE, shown(l, written.text));
 	else if (source && !before && l->depth == MAX_INCLUDE_DEPTH)
-		error_at(l, BAD_INCLUDE, written.pos, "includes are nested more than %d levels deep",
-		         MAX_INCLUDE_DEPTH);
+		error_at(l, BAD_INCLUDE, written.pos, MSG_INCLUDES_TOO_DEEP, MAX_INCLUDE_DEPTH);
 	else if (source && !before)
 		read_included(l, source, written.pos);
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 #define MOST_LOAD 1e18
@@ -39,7 +40,7 @@ static enum load_kind parse_load(const char *text, double *ret)
 
 static void report_load(struct loader *l, struct scalar s, const char *hint)
 {
-	struct diag *d = error_at(l, UNKNOWN_WORD, s.pos, "'%s' is not a load", shown(l, s.text));
+	struct diag *d = error_at(l, UNKNOWN_WORD, s.pos, MSG_BAD_LOAD, shown(l, s.text));
 
 	add_hint(l, d, "%s", hint);
 }
@@ -78,7 +79,7 @@ void read_max_load(struct loader *l, void *target, const struct field *field)
 		report_load(l, s, "write an amount, such as 75MB/s or 1200/s, or a number that compares "
 		                  "machines, such as their cores");
 	} else if (load == 0) {
-		error_at(l, BAD_NUMBER, s.pos, "'max_load' can't be 0");
+		error_at(l, BAD_NUMBER, s.pos, MSG_ZERO_MAX_LOAD);
 	} else {
 		a->max_load = load;
 		l->load_entry.most = (struct load_value){kind, s.pos};
@@ -210,8 +211,7 @@ static void check_entry(struct loader *l, const struct load_entry *entry)
 	domain_id machine = outer + 1;
 	while (!has_replicas(m, machine, machine + 1))
 		machine++;
-	struct diag *d = error_at(l, UNKNOWN_WORD, value->pos,
-	                          "'%s' is not a machine: replicas are on domains inside it",
+	struct diag *d = error_at(l, UNKNOWN_WORD, value->pos, MSG_LOAD_NOT_ON_MACHINE,
 	                          outer == ROOT ? "root" : shown(l, place_name(m, outer)));
 	add_hint(l, d, "set the load of machines: '%s', or the level '%s'",
 	         shown(l, place_name(m, machine)), shown(l, m->levels[m->domains[machine].level - 1]));
@@ -231,8 +231,7 @@ static void check_kinds(struct loader *l)
 			first = first ? first : values[k];
 			if (values[k]->kind == first->kind)
 				continue;
-			struct diag *d = error_at(l, UNKNOWN_WORD, values[k]->pos,
-			                          "this load is %s, and another one is %s",
+			struct diag *d = error_at(l, UNKNOWN_WORD, values[k]->pos, MSG_LOAD_UNITS_DIFFER,
 			                          kind_words[values[k]->kind], kind_words[first->kind]);
 			load_error_also(d, first->pos, "the other one");
 			add_hint(l, d, "use one unit for all loads");
@@ -245,7 +244,7 @@ static void report_missing(struct loader *l, domain_id d, const char *key, const
 {
 	const struct model *m = l->model;
 	const char *name = shown(l, place_name(m, d));
-	struct diag *diag = error_at(l, MISSING_KEY, m->domains[d].pos, "'%s' has no '%s'%s", name, key,
+	struct diag *diag = error_at(l, MISSING_KEY, m->domains[d].pos, MSG_LOAD_INCOMPLETE, name, key,
 	                             why);
 
 	add_hint(l, diag, "set it under 'domains', for '%s' or for the level '%s'", name,
@@ -358,8 +357,7 @@ void check_loads(struct loader *l)
 		check_values(l);
 	ARRAY_EACH(sv, m->services, m->nservices) {
 		if (sv->nload_goals && !m->knows_load && !l->errors.count) {
-			struct diag *d = error_at(l, MISSING_KEY, sv->load_goals_pos,
-			                          "'load' is required here, but no machine has one");
+			struct diag *d = error_at(l, MISSING_KEY, sv->load_goals_pos, MSG_NO_LOADS);
 			add_hint(l, d, "set 'load' under 'domains', or use the option --load 60%%");
 		}
 		set_usual_goals(m, sv);

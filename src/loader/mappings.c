@@ -1,6 +1,7 @@
 /* mappings - reads the pairs of mappings, with merge keys and duplicates */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/loader_p.h"
 #include "yaml/mistakes.h"
@@ -8,8 +9,7 @@
 void report_duplicate(struct loader *l, enum load_code code, const char *name, size_t len,
                       struct src_pos again, struct src_pos first)
 {
-	struct diag *d = error_at(l, code, again, "duplicate key '%s'",
-	                          shown_name(&l->errors, name, len));
+	struct diag *d = error_at(l, code, again, MSG_DUPLICATE_KEY, shown_name(&l->errors, name, len));
 
 	load_error_also(d, first, "first occurrence");
 }
@@ -33,8 +33,7 @@ static void add_merge(struct loader *l, struct mapping *map)
 	if (is_at(l, EVENT_MAPPING)) {
 		vec_push(&map->merges, events_store(l->events));
 	} else if (!is_at(l, EVENT_STOP)) {
-		error_at(l, BAD_MERGE, current_event(l)->pos,
-		         "'<<' requires a mapping or a list of mappings");
+		error_at(l, BAD_MERGE, current_event(l)->pos, MSG_BAD_MERGE);
 		events_skip(l->events);
 	}
 }
@@ -105,7 +104,7 @@ bool mapping_next(struct loader *l, struct mapping *map)
 			break;
 		}
 		if (!is_at(l, EVENT_SCALAR)) {
-			error_at(l, BAD_KEY, ev->pos, "a key must be text");
+			error_at(l, BAD_KEY, ev->pos, MSG_KEY_NOT_TEXT);
 			events_skip(l->events); /* the key */
 			events_skip(l->events);
 		} else if (ev->plain && ev->len == 2 && !memcmp(ev->text, "<<", 2)) {

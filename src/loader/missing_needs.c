@@ -8,6 +8,7 @@
 
 #include "base/ascii.h"
 #include "base/bisect.h"
+#include "base/messages.h"
 #include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
 
@@ -521,7 +522,7 @@ static void warn_of_other_systems(struct loader *l)
 		    (strcmp(e->rules_out, own->name) != 0 && !is_listed_name(e->rules_out, own->name)))
 			continue;
 		struct diag *d = diag_add(l->errors.diags, load_codes[DIFFERS_FROM_EXPORT].code,
-		                          SEVERITY_WARNING, s->pos, "'system' is %s, but %s in the export",
+		                          SEVERITY_WARNING, s->pos, MSG_SYSTEM_DIFFERS,
 		                          shown(l, s->sem.system), e->name);
 		load_error_also(d, e->pos, "shown here");
 	}

@@ -1,4 +1,5 @@
 /* other_ranges - recognizes ranges as Slurm, Ansible and shells write them, such as web[1-4] */
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 #define DIGITS "0123456789"
@@ -42,7 +43,6 @@ void check_other_range(struct loader *l, const char *text, size_t len, struct sr
 	if (!own || l->source->is_imported)
 		return;
 	struct diag *d = diag_add(l->errors.diags, load_codes[BAD_RANGE].code, SEVERITY_WARNING, pos,
-	                          "'%s' is the name of a single domain",
-	                          shown_name(&l->errors, text, len));
+	                          MSG_RANGE_IS_ONE_NAME, shown_name(&l->errors, text, len));
 	add_hint(l, d, "for a range, write %s", own);
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/loader_p.h"
 #include "yaml/encoding.h"
@@ -129,7 +130,7 @@ static void read_unknown(struct loader *l, const struct record *record, void *ta
 		seen[half - record->fields] = pos;
 	for (size_t i = 0; i < record->nfields && may_suggest(&l->errors, 1); i++)
 		suggest_offer(&s, record->fields[i].name);
-	struct diag *d = error_at(l, UNKNOWN_KEY, pos, "unknown key '%s'",
+	struct diag *d = error_at(l, UNKNOWN_KEY, pos, MSG_UNKNOWN_KEY,
 	                          shown_name(&l->errors, ev->text, ev->len));
 	load_error_suggest(&l->errors, d, &s);
 	if (half) {

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/prose.h"
 #include "loader/loader_p.h"
 #include "model/level_names.h"
@@ -69,7 +70,7 @@ static bool report_missing_commas(struct loader *l, const char *text, size_t len
 		if (is_listed_name(all, name)) {
 			struct diag *found = error_at(l, UNKNOWN_DOMAIN, m->domains[d].pos,
 			                              "'%s' is the name of one domain", shown(l, all));
-			load_error_identity(&l->errors, found, "no domain is named '%s'", name);
+			load_error_identity(&l->errors, found, ID_UNKNOWN_DOMAIN, name);
 			add_hint(l, found, "are commas missing? Write [%s]", names_with_commas(l, all));
 			return true;
 		}
@@ -121,7 +122,7 @@ static void report_unresolved(struct loader *l, enum resolve_result result, cons
 	const struct model *m = l->builder.model;
 
 	if (!may_suggest(&l->errors, m->ndomains)) {
-		error_at(l, code, pos, "'%s' matches %s", shown_name(&l->errors, text, len),
+		error_at(l, code, pos, MSG_SEVERAL_MATCHES, shown_name(&l->errors, text, len),
 		         result == RESOLVE_AMBIGUOUS ? "several domains" : "no domain");
 		return;
 	}
@@ -168,8 +169,8 @@ static domain_id find_domain(struct loader *l, const char *text, size_t len, str
 
 	if (found == NO_PLACE || (found != ROOT && found < l->builder.model->ndomains))
 		return found;
-	error_at(l, NOT_A_TREE_DOMAIN, pos, "'%s' is %s, but a topology domain is required here",
-	         shown_name(&l->errors, text, len), found == ROOT ? "the root" : "a shared domain");
+	error_at(l, NOT_A_TREE_DOMAIN, pos, MSG_NOT_TOPOLOGY_DOMAIN, shown_name(&l->errors, text, len),
+	         found == ROOT ? "the root" : "a shared domain");
 	return NO_DOMAIN;
 }
 
@@ -235,7 +236,7 @@ uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_po
 	for (uint32_t i = 0; i < m->nlevels; i++)
 		suggest_offer(&s, m->levels[i]);
 	sb_add_list(&all, m->levels, count_named_levels(m), "and");
-	struct diag *d = error_at(l, UNKNOWN_LEVEL, pos, "'%s' is not a level", name);
+	struct diag *d = error_at(l, UNKNOWN_LEVEL, pos, MSG_UNKNOWN_LEVEL, name);
 	unsigned meant = level_meant(m, text, len);
 	if (meant)
 		add_hint(l, d, "did you mean '%s'?", m->levels[meant - 1]);

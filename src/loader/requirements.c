@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "base/reworded.h"
+#include "base/messages.h"
 #include "loader/loader_p.h"
 #include "model/level_names.h"
 
@@ -27,7 +27,7 @@ static bool parse_spread(struct loader *l, struct scalar s, struct spread_goal *
 	}
 	if (*s.text >= '0' && *s.text <= '9')
 		return parse_number(l, s, 1, MAX_COUNT, &goal->count);
-	struct diag *d = error_at(l, BAD_SPREAD, s.pos, "'%s' is not a spread", shown(l, s.text));
+	struct diag *d = error_at(l, BAD_SPREAD, s.pos, MSG_BAD_SPREAD, shown(l, s.text));
 	add_hint(l, d, "a whole number, 'even' or 'at least N'");
 	return false;
 }
@@ -106,7 +106,7 @@ static bool report_failure(struct failure *f, const char *why)
 	const char *text = shown(f->l, f->text.text);
 	struct diag *d = error_at(f->l, BAD_SURVIVE, f->text.pos, "in '%s': %s", text, why);
 
-	load_error_identity(&f->l->errors, d, "in '%s': %s", text, released_wording(why));
+	load_error_identity(&f->l->errors, d, ID_IN_REQUIREMENT, text, message_identity(why));
 	add_hint(f->l, d, "write a failure as 'az', '2 rack', 'az + node', 'node then az' or "
 	         "'node then repair then node'");
 	return false;
@@ -167,7 +167,7 @@ static bool parse_steps(struct failure *f)
 		if (!f->words.len)
 			return true;
 		if (!is_word(&f->words, "then"))
-			return report_failure(f, "join levels with '+' or 'then'");
+			return report_failure(f, MSG_JOIN_LEVELS);
 	}
 }
 
@@ -255,7 +255,7 @@ static void report_levels(struct loader *l, const struct survive_draft *draft)
 	struct diag *d =
 		error_at(l, UNKNOWN_KEY, draft->level.pos, "'%s' is not a key of 'survive'", name);
 
-	load_error_identity(&l->errors, d, "unknown key '%s'", name);
+	load_error_identity(&l->errors, d, ID_UNKNOWN_KEY, name);
 	add_hint(l, d, "write 'survive: [%s]'", shown(l, sb_text(&draft->levels)));
 }
 
@@ -295,8 +295,7 @@ static void read_failure_list(struct loader *l, struct survive_draft *draft)
 			add_failure(l, &draft->goals, all);
 	}
 	if (draft->service->may_stop && draft->goals.len)
-		error_at(l, BAD_SURVIVE, draft->goals.at->pos,
-		         "'none' lets the service stop, so it can't be combined with a failure");
+		error_at(l, BAD_SURVIVE, draft->goals.at->pos, MSG_NONE_WITH_FAILURE);
 }
 
 void read_survive(struct loader *l, void *target, const struct field *field)

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 /*
@@ -57,8 +58,7 @@ static bool report_other_word(struct loader *l, struct scalar s)
 {
 	for (size_t i = 0; i < COUNT_OF(other_words); i++)
 		if (is_same_word(s.text, other_words[i].word)) {
-			struct diag *d = error_at(l, UNKNOWN_ROLE, s.pos, "'%s' is not a valid role",
-			                          shown(l, s.text));
+			struct diag *d = error_at(l, UNKNOWN_ROLE, s.pos, MSG_BAD_ROLE, shown(l, s.text));
 
 			add_hint(l, d, "%s", other_words[i].help);
 			return true;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 #define MAX_BAD_STEPS 100 /* limit, because each error may search all names for similar ones */
@@ -40,8 +41,7 @@ static bool parse_steps(struct loader *l, struct scenario_reader *p, struct scal
 	if (!s.text || p->bad >= MAX_BAD_STEPS)
 		return false;
 	if (p->range_actions > MAX_RANGE_ACTIONS) {
-		error_at(l, TOO_MANY_NODES, s.pos, "the ranges in steps expand to more than %u actions",
-		         MAX_RANGE_ACTIONS);
+		error_at(l, TOO_MANY_NODES, s.pos, MSG_TOO_MANY_ACTIONS, MAX_RANGE_ACTIONS);
 		p->bad = MAX_BAD_STEPS;
 		return false;
 	}
@@ -49,7 +49,7 @@ static bool parse_steps(struct loader *l, struct scenario_reader *p, struct scal
 		struct diag *d = error_at(l, code, s.pos, "%s", why);
 		load_error_identity(&l->errors, d, "%s", actions_released_why(p->m, s.text, &l->arena));
 	} else if (steps->len == before) {
-		error_at(l, code, s.pos, "step without actions");
+		error_at(l, code, s.pos, MSG_EMPTY_STEP);
 	} else {
 		count_range_actions(p, s.text, steps, before);
 		return true;
@@ -95,7 +95,7 @@ static void read_scenario(struct loader *l, struct scenario_reader *p, const str
 			if (is_at(l, EVENT_MAPPING)) {
 				record_read(l, &played_record, &text, seen);
 				if (!seen[0].line && !is_at(l, EVENT_STOP))
-					error_at(l, MISSING_KEY, pos, "a step requires 'do', its actions");
+					error_at(l, MISSING_KEY, pos, MSG_STEP_WITHOUT_DO);
 			} else {
 				text.act = take_text(l, a_step);
 			}
@@ -218,10 +218,9 @@ void read_former_names(struct loader *l)
 		if (!current.text || names.len > MAX_FORMER_NAMES)
 			continue;
 		if (names.len == MAX_FORMER_NAMES)
-			error_at(l, TOO_MANY_NODES, e.now.pos, "more than %d former names", MAX_FORMER_NAMES);
+			error_at(l, TOO_MANY_NODES, e.now.pos, MSG_TOO_MANY_FORMER_NAMES, MAX_FORMER_NAMES);
 		else if (!is_current_name(m, current.text))
-			error_at(l, UNKNOWN_DOMAIN, current.pos, "no service or domain is named '%s'",
-			         shown(l, current.text));
+			error_at(l, UNKNOWN_DOMAIN, current.pos, MSG_UNKNOWN_NAME, shown(l, current.text));
 		vec_push(&names, (struct former_name){.former = arena_strdup(&m->arena, e.now.name),
 		                                      .current = copy_text(m, current)});
 	}
@@ -258,8 +257,7 @@ static bool find_step_type(struct loader *l, struct src_pos pos, const struct sr
 
 	for (int act = LESSON_SHOW; act <= LESSON_DO; act++) {
 		if (seen[act].line && other) {
-			struct diag *d = error_at(l, CLASHING_KEYS, seen[act],
-			                          "a lesson step can contain only one of 'show', 'ask' and 'do'");
+			struct diag *d = error_at(l, CLASHING_KEYS, seen[act], MSG_LESSON_STEP_MIXED);
 			load_error_also(d, seen[other], "the other one");
 			add_hint(l, d, "split it into two steps");
 			return false;
@@ -269,7 +267,7 @@ static bool find_step_type(struct loader *l, struct src_pos pos, const struct sr
 	*ret = (enum lesson_act)other;
 	if (other || seen[LESSON_SAY].line || is_at(l, EVENT_STOP))
 		return true;
-	error_at(l, MISSING_KEY, pos, "a lesson step requires 'say', 'show', 'ask' or 'do'");
+	error_at(l, MISSING_KEY, pos, MSG_LESSON_STEP_EMPTY);
 	return false;
 }
 
@@ -311,10 +309,10 @@ static bool parse_question(struct loader *l, struct scenario_reader *p, struct s
 		s.text += len;
 		ret->clients = find_shown(l, p, s);
 		if (ret->clients != NO_PLACE && ret->clients >= p->m->ndomains)
-			error_at(l, NOT_A_TREE_DOMAIN, s.pos, "clients must be in a domain of the topology");
+			error_at(l, NOT_A_TREE_DOMAIN, s.pos, MSG_CLIENTS_OUTSIDE_TOPOLOGY);
 		return ret->clients < p->m->ndomains;
 	}
-	add_hint(l, error_at(l, UNKNOWN_WORD, s.pos, "unknown question '%s'", shown(l, s.text)),
+	add_hint(l, error_at(l, UNKNOWN_WORD, s.pos, MSG_UNKNOWN_QUESTION, shown(l, s.text)),
 	         "use runs, data, spare, sides, rpo, rto, latency, 'writes in DOMAIN' or "
 	         "'reads in DOMAIN'");
 	return false;
@@ -326,8 +324,8 @@ static void parse_questions(struct loader *l, struct scenario_reader *p, const s
 	VEC(struct slide_question) questions = {0};
 
 	if (texts->len > MAX_QUESTIONS) {
-		error_at(l, BAD_LESSON, texts->at[MAX_QUESTIONS].pos,
-		         "a lesson step can have at most %u questions", MAX_QUESTIONS);
+		error_at(l, BAD_LESSON, texts->at[MAX_QUESTIONS].pos, MSG_TOO_MANY_QUESTIONS,
+		         MAX_QUESTIONS);
 		return;
 	}
 	VEC_EACH(text, texts) {

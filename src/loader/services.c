@@ -1,6 +1,7 @@
 /* services - reads the section `services` */
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 
 /* ---- fields ---- */
@@ -45,8 +46,7 @@ static void read_draft_shards(struct loader *l, void *target, const struct field
 		draft->service.anywhere = read_shards(l, draft->entry.name);
 	} else {
 		if (!l->merging) {
-			struct diag *d = error_at(l, CLASHING_KEYS, *again,
-			                          "'shards' is another name of 'groups': use only one of them");
+			struct diag *d = error_at(l, CLASHING_KEYS, *again, MSG_SHARDS_AND_GROUPS);
 
 			load_error_also(d, *first, "the other one");
 		}
@@ -84,7 +84,7 @@ static void read_draft_factor(struct loader *l, void *target, const struct field
 	struct diag *d = error_at(l, WRONG_TYPE, current_event(l)->pos,
 	                          "'replication_factor' is a single number, not a mapping");
 
-	load_error_identity(&l->errors, d, "expected text, found a mapping");
+	load_error_identity(&l->errors, d, ID_MAPPING_FOR_TEXT);
 	add_hint(l, d, "write 'replication_factor: 3'; in Cassandra and ScyllaDB, it applies to each "
 	         "datacenter. If the numbers differ, list the replicas under 'shards'");
 	events_skip(l->events);
@@ -176,10 +176,8 @@ static void check_voters(struct loader *l, const struct service *s)
 		if (level > MAX_LEVELS || !role_info[v->role].votes)
 			continue;
 		const char *name = place_name(m, v->domain), *counted = m->levels[level - 1];
-		struct diag *d = error_at(l, VOTER_ABOVE_LEVEL, v->pos,
-		                          "voting replica on '%s' is above the level '%s' used by a quorum expression",
-		                          shown(l, name),
-		                          shown(l, counted));
+		struct diag *d = error_at(l, VOTER_ABOVE_LEVEL, v->pos, MSG_VOTER_ABOVE_LEVEL,
+		                          shown(l, name), shown(l, counted));
 		load_error_also(d, s->quorum_pos, "the quorum expressions of this service");
 	}
 }
@@ -197,9 +195,7 @@ static void check_leaders(struct loader *l, const struct service *s)
 			continue;
 		struct src_pos pos = {.line = shard->line, .col = shard->col, .file = s->pos.file};
 		const char *name = shown(l, str_text(m->strings, shard->name));
-		struct diag *d = error_at(l, NO_VOTER, pos,
-		                          "no replica of shard '%s' can lead: all voting replicas are followers",
-		                          name);
+		struct diag *d = error_at(l, NO_VOTER, pos, MSG_ONLY_FOLLOWERS, name);
 		add_hint(l, d, "make one of them a voter, or set 'leader: none' for a leaderless system");
 	}
 }
@@ -217,8 +213,7 @@ static void check_shards(struct loader *l, const struct service_draft *draft, si
 		bool in_order = shards->line < replicas->line || (shards->line == replicas->line &&
 		                                                  shards->col < replicas->col);
 		const struct src_pos *second = in_order ? replicas : shards;
-		struct diag *d = error_at(l, CLASHING_KEYS, *second,
-		                          "a service can have 'shards' or 'replicas', not both");
+		struct diag *d = error_at(l, CLASHING_KEYS, *second, MSG_SHARDS_AND_REPLICAS);
 		add_hint(l, d, "keep 'replicas' if it lists the machines, and the system places the shards");
 		load_error_also(d, in_order ? *shards : *replicas, "the other one");
 		d = load_error_at(&l->errors, draft->replicas);
@@ -227,8 +222,8 @@ static void check_shards(struct loader *l, const struct service_draft *draft, si
 			load_error_remove(&l->errors, d);
 	} else if (!draft->service.nshards && l->errors.count == errors_before &&
 	           !is_at(l, EVENT_STOP)) {
-		struct diag *d = error_at(l, NO_SHARDS, draft->entry.pos,
-		                          "service '%s' has no replicas: add 'replicas' or 'shards'", name);
+		struct diag *d = error_at(l, NO_SHARDS, draft->entry.pos, MSG_SERVICE_WITHOUT_REPLICAS,
+		                          name);
 
 		add_hint(l, d, "if somebody else runs it, outside of your domains, write 'system: external'");
 	}
@@ -253,8 +248,7 @@ static bool skip_misplaced_field(struct loader *l, const struct entry *entry)
 		load_error_remove(&l->errors, missing_groups);
 	const char *name = str_text(l->builder.model->strings, last->name);
 	if (fields) {
-		d = error_at(l, WRONG_TYPE, entry->pos, "'%s' is a field, not a service",
-		             shown(l, entry->name));
+		d = error_at(l, WRONG_TYPE, entry->pos, MSG_FIELD_AS_SERVICE, shown(l, entry->name));
 		events_skip(l->events);
 	} else {
 		struct src_pos pos = current_event(l)->pos;

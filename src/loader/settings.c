@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 /* ---- fields ---- */
@@ -88,13 +89,13 @@ static void read_workloads(struct loader *l, void *target, const struct field *f
 }
 
 /* Keys that users may expect here, and where to set them instead. */
-static const struct { const char *key, *message, *hint; } unsupported_keys[] = {
-	{"rules-time", ".faultline.yaml can't set the time limit of custom rules",
-	 "use --rules-time on the command line or in FAULTLINE_OPTIONS"},
-	{"rules-memory", ".faultline.yaml can't set the memory limit of custom rules",
-	 "use --rules-memory on the command line or in FAULTLINE_OPTIONS"},
-	{"faultline", "this file is reserved for the settings of 'faultline check'",
-	 "rename the placement file"},
+static const struct { const char *key, *message, *hint;
+} unsupported_keys[] = {
+	{"rules-time", MSG_SETTINGS_RULE_TIME,
+     "use --rules-time on the command line or in FAULTLINE_OPTIONS"},
+	{"rules-memory", MSG_SETTINGS_RULE_MEMORY,
+     "use --rules-memory on the command line or in FAULTLINE_OPTIONS"},
+	{"faultline", MSG_SETTINGS_FILE_RESERVED, "rename the placement file"},
 };
 
 static bool refuse_key(struct loader *l, void *target, bool merging)
@@ -155,7 +156,7 @@ bool settings_read_file(struct source *ret, const char *path, const char *name, 
 			fd, errno == ELOOP ? ".faultline.yaml must not be a symbolic link" : strerror(errno), ret_why);
 	}
 	if (!S_ISREG(st.st_mode))
-		return refuse_file(fd, S_ISDIR(st.st_mode) ? strerror(EISDIR) : "it is not a regular file",
+		return refuse_file(fd, S_ISDIR(st.st_mode) ? strerror(EISDIR) : MSG_NOT_REGULAR_FILE,
 		                   ret_why);
 	if ((uintmax_t)st.st_size > most)
 		return refuse_file(fd, "it has more than 64 KiB, alone or with the settings above it", ret_why);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory.h"
 #include "loader/loader_p.h"
 
@@ -106,7 +107,7 @@ static void read_replica_mapping(struct loader *l)
 
 	record_read(l, &replica_record, &replica, seen);
 	if (!seen[REPLICA_AT].line && !is_at(l, EVENT_STOP))
-		error_at(l, MISSING_KEY, pos, "a replica requires 'at', its domain");
+		error_at(l, MISSING_KEY, pos, MSG_REPLICA_WITHOUT_AT);
 	set_missing_roles(l, read_role(l, replica.role), pos);
 }
 
@@ -115,15 +116,13 @@ static void report_replicas(struct loader *l, const char *name, size_t len, stru
 	const char *clean = shown_name(&l->errors, name, len);
 
 	if (!l->places.len) {
-		struct diag *d =
-			error_at(l, EMPTY_SHARD, pos, "shard '%s' has no replicas", clean);
+		struct diag *d = error_at(l, EMPTY_SHARD, pos, MSG_SHARD_WITHOUT_REPLICAS, clean);
 		if (l->key_without_value.line)
 			add_hint(l, d, "add a list of replicas; if it is a service, indent it less");
 	} else if (l->places.len > MAX_REPLICAS) {
-		error_at(l, TOO_MANY_REPLICAS, pos, "shard '%s' has more than %u replicas", clean,
-		         MAX_REPLICAS);
+		error_at(l, TOO_MANY_REPLICAS, pos, MSG_TOO_MANY_REPLICAS, clean, MAX_REPLICAS);
 	} else {
-		error_at(l, NO_VOTER, pos, "shard '%s' has no voter", clean);
+		error_at(l, NO_VOTER, pos, MSG_SHARD_WITHOUT_VOTER, clean);
 	}
 }
 
@@ -301,7 +300,7 @@ struct src_pos read_shards(struct loader *l, const char *service)
 	struct shard_names names = {.first = first, .indexed = first};
 	struct mapping map;
 
-	if (!mapping_begin(l, &map, "a mapping from shards to lists of replicas"))
+	if (!mapping_begin(l, &map, MSG_A_SHARD_MAPPING))
 		return names.rule;
 	while (mapping_next(l, &map)) {
 		struct src_pos pos = current_event(l)->pos;
@@ -319,8 +318,7 @@ struct src_pos read_shards(struct loader *l, const char *service)
 		}
 	}
 	if (names.rule.line && l->builder.shards.len - first > names.ngenerated) {
-		struct diag *d = error_at(l, CLASHING_KEYS, names.rule,
-		                          "'generate' can't be combined with listed shards");
+		struct diag *d = error_at(l, CLASHING_KEYS, names.rule, MSG_GENERATE_WITH_SHARDS);
 		add_hint(l, d, "split them into two services");
 	}
 	table_release(&names.by_hash);
@@ -338,8 +336,7 @@ static void import_single_shard(struct loader *l, void *target, const struct fie
 
 	(void)target, (void)field;
 	if (g && import_next_shard(imported, g)) {
-		struct diag *d = error_at(l, TOO_MANY_REPLICAS, pos,
-		                          "the exports contain more than one shard");
+		struct diag *d = error_at(l, TOO_MANY_REPLICAS, pos, MSG_SEVERAL_EXPORTED_SHARDS);
 		add_hint(l, d,
 		         "use 'shards: {from: ...}' to import all, or select one with 'only' or 'service'");
 	} else if (g) {

@@ -1,6 +1,7 @@
 /* shared_domains - reads the section `shared` */
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/loader_p.h"
 
 struct shared_text {
@@ -80,8 +81,7 @@ void check_shared_name(struct loader *l, const struct shared *s)
 	if (resolve_place(m, name, str_len(m->strings, s->name), &found, candidates, 2, &n) !=
 	    RESOLVE_AMBIGUOUS)
 		return;
-	struct diag *d = error_at(l, SHARED_NAME_TAKEN, s->pos, "'%s' is also a topology domain",
-	                          shown(l, name));
+	struct diag *d = error_at(l, SHARED_NAME_TAKEN, s->pos, MSG_SHARED_IS_TOPOLOGY, shown(l, name));
 	load_error_also(d, m->domains[candidates[0]].pos, "this one");
 }
 
@@ -100,7 +100,7 @@ static void read_members(struct loader *l, struct shared *s)
 			for (size_t i = before; i < members.len; i++) {
 				const char *name = place_name(l->builder.model, members.at[i]);
 				if (table_first(&seen, members.at[i]) != TABLE_END)
-					error_at(l, DUPLICATE_NAME, pos, "duplicate member '%s'", shown(l, name));
+					error_at(l, DUPLICATE_NAME, pos, MSG_DUPLICATE_MEMBER, shown(l, name));
 				table_add(&seen, members.at[i], 0);
 			}
 		}
@@ -162,5 +162,5 @@ void read_stored_members(struct loader *l, struct shared *s,
 		leave_events(l, outer);
 	}
 	if (!s->nmembers && l->errors.count == before)
-		error_at(l, NO_MEMBERS, s->pos, "shared domain '%s' has no members", shown(l, name));
+		error_at(l, NO_MEMBERS, s->pos, MSG_SHARED_WITHOUT_MEMBERS, shown(l, name));
 }

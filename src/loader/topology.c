@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/prose.h"
 #include "exports/inventory.h"
 #include "loader/loader_p.h"
@@ -55,9 +56,8 @@ static void report_imported_levels(struct loader *l, const char *const *names, u
 
 	sb_add_list(&own, imported->names, imported->n, "and");
 	sb_add_list(&other, names, n, "and");
-	struct diag *d = error_at(l, DISAGREEING_FILES, imported->pos,
-	                          "the exports use the levels %s, not %s", shown(l, sb_text(&own)),
-	                          shown(l, sb_text(&other)));
+	struct diag *d = error_at(l, DISAGREEING_FILES, imported->pos, MSG_EXPORT_LEVELS_DIFFER,
+	                          shown(l, sb_text(&own)), shown(l, sb_text(&other)));
 	if (pos.line)
 		load_error_also(d, pos, "these");
 	add_hint(l, d, "remove 'levels' to use the levels from the exports, or map their labels in "
@@ -68,7 +68,7 @@ void check_imported_levels(struct loader *l)
 {
 	if (l->indented_levels.line && !l->levels_pos.line) {
 		struct diag *d = load_error(&l->errors, WRONG_TYPE, l->indented_levels,
-		                            "'levels' is indented, so it is a domain of the topology");
+		                            MSG_LEVELS_INDENTED);
 
 		load_error_hint(&l->errors, d, "start it in the first column, above 'topology'");
 	}
@@ -94,7 +94,7 @@ static void add_level(struct loader *l, struct levels *levels)
 	const char *why = !strcmp(name.text, "shared") || !strcmp(name.text, "root") ? "is reserved" :
 	                  strpbrk(name.text, " \t\n") ? "contains a blank" : name_fault(name.text, len);
 	if (why) {
-		struct diag *d = error_at(l, BAD_LEVELS, name.pos, "the level's name '%s' %s",
+		struct diag *d = error_at(l, BAD_LEVELS, name.pos, MSG_BAD_LEVEL_NAME,
 		                          shown_name(&l->errors, name.text, len), why);
 		const char *listed = names_with_commas(l, name.text);
 		if (listed)
@@ -108,7 +108,7 @@ static void add_level(struct loader *l, struct levels *levels)
 			return;
 		}
 	if (levels->n == MAX_LEVELS) {
-		error_at(l, BAD_LEVELS, name.pos, "more than %d levels", MAX_LEVELS);
+		error_at(l, BAD_LEVELS, name.pos, MSG_TOO_MANY_LEVELS, MAX_LEVELS);
 		events_stop(l->events);
 		return;
 	}
@@ -127,15 +127,14 @@ void read_levels(struct loader *l, void *target, const struct field *field)
 	while (list_more(l))
 		add_level(l, &levels);
 	if (!levels.n && !l->errors.incomplete)
-		error_at(l, BAD_LEVELS, pos, "at least one level is required");
+		error_at(l, BAD_LEVELS, pos, MSG_NO_LEVELS);
 	if (!levels.n)
 		return;
 	if (l->levels_pos.line) {
 		const struct model *m = l->builder.model;
 
 		if (levels.n != m->nlevels || !same_names(levels.names, m->levels, levels.n))
-			load_error_also(error_at(l, DISAGREEING_FILES, pos,
-			                         "'levels' differs from the other included files"),
+			load_error_also(error_at(l, DISAGREEING_FILES, pos, MSG_INCLUDED_LEVELS_DIFFER),
 			                l->levels_pos, "the levels of the other file");
 		return;
 	}
@@ -152,9 +151,9 @@ static void read_children(struct loader *l, unsigned level);
 static bool check_bounds(struct loader *l, unsigned level, uint64_t more, struct src_pos pos)
 {
 	if (level > MAX_LEVELS) {
-		error_at(l, BELOW_LEVELS, pos, "the topology is more than %d levels deep", MAX_LEVELS);
+		error_at(l, BELOW_LEVELS, pos, MSG_TOPOLOGY_TOO_DEEP, MAX_LEVELS);
 	} else if (l->builder.domains.len - 1 + more > MAX_DOMAINS) {
-		error_at(l, TOO_MANY_DOMAINS, pos, "more than %u domains", MAX_DOMAINS);
+		error_at(l, TOO_MANY_DOMAINS, pos, MSG_TOO_MANY_DOMAINS, MAX_DOMAINS);
 		events_stop(l->events);
 	} else {
 		return true;
@@ -437,7 +436,7 @@ static void check_depth(struct loader *l)
 	}
 	const char *listed = m->nlevels == 1 ? names_with_commas(l, m->levels[0]) : NULL;
 	struct src_pos pos = listed ? l->levels_pos : l->first_at_level[m->nlevels + 1];
-	struct diag *d = error_at(l, BELOW_LEVELS, pos, "domain below the last level, '%s'",
+	struct diag *d = error_at(l, BELOW_LEVELS, pos, MSG_BELOW_LAST_LEVEL,
 	                          shown(l, m->levels[m->nlevels - 1]));
 	if (listed)
 		add_hint(l, d, "separate the levels with ',': [%s]", listed);

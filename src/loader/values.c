@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/reworded.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/loader_p.h"
 
@@ -36,7 +36,7 @@ struct scalar take_text(struct loader *l, const char *expected)
 		return s;
 	}
 	if (memchr(ev->text, '\0', ev->len))
-		error_at(l, BAD_CHARACTER, ev->pos, "text can't contain the character U+0000");
+		error_at(l, BAD_CHARACTER, ev->pos, MSG_TEXT_HAS_NUL);
 	else
 		s = (struct scalar){arena_strndup(&l->arena, ev->text, ev->len), ev->pos};
 	events_next(l->events);
@@ -61,8 +61,7 @@ bool check_name(struct loader *l, const char *what, const char *name, size_t len
 	const char *why = name_fault(name, len);
 
 	if (why)
-		error_at(l, BAD_NAME, pos, "the %s's name '%s' %s", what, shown_name(&l->errors, name, len),
-		         why);
+		error_at(l, BAD_NAME, pos, MSG_BAD_NAME, what, shown_name(&l->errors, name, len), why);
 	return !why;
 }
 
@@ -75,7 +74,7 @@ bool parse_range_name(struct loader *l, struct range *range, const char *text, s
 		return true;
 	const char *name = shown_name(&l->errors, text, len);
 	struct diag *d = error_at(l, BAD_RANGE, pos, "'%s': %s", name, why);
-	load_error_identity(&l->errors, d, "'%s': %s", name, released_wording(why));
+	load_error_identity(&l->errors, d, "'%s': %s", name, message_identity(why));
 	return false;
 }
 
@@ -88,8 +87,7 @@ bool parse_duration(struct loader *l, struct scalar s, duration *ret)
 	if (duration_parse(s.text, ret, &why))
 		return true;
 	char meant[DURATION_GUESS];
-	struct diag *d = error_at(l, BAD_DURATION, s.pos, "'%s' is not a duration: %s",
-	                          shown(l, s.text), why);
+	struct diag *d = error_at(l, BAD_DURATION, s.pos, MSG_BAD_DURATION, shown(l, s.text), why);
 	if (duration_guess(s.text, meant))
 		add_hint(l, d, "did you mean '%s'?", meant);
 	return false;
@@ -104,8 +102,7 @@ bool parse_number(struct loader *l, struct scalar s, uint32_t least, uint32_t mo
 		*ret = number;
 		return true;
 	}
-	error_at(l, BAD_NUMBER, s.pos, "'%s' is not a whole number from %u to %u", shown(l, s.text),
-	         least, most);
+	error_at(l, BAD_NUMBER, s.pos, MSG_BAD_NUMBER, shown(l, s.text), least, most);
 	return false;
 }
 
@@ -121,7 +118,7 @@ static void offer_words(struct loader *l, enum load_code code, const char *what,
 	}
 	const char *text = shown(l, s.text);
 	struct diag *d = error_at(l, code, s.pos, "'%s' is not a valid %s", text, what);
-	load_error_identity(&l->errors, d, "'%s' is no %s", text, released_wording(what));
+	load_error_identity(&l->errors, d, ID_BAD_WORD, text, message_identity(what));
 	if (close.best)
 		load_error_suggest(&l->errors, d, &close);
 	else

@@ -1,7 +1,7 @@
 /* wrong_type - reports values of the wrong type, with hints for the usual mistakes */
 #include <string.h>
 
-#include "base/reworded.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/loader_p.h"
 
@@ -209,7 +209,7 @@ void report_wrong_type(struct loader *l, const char *expected)
 		is_at(l, EVENT_SCALAR) && !is_empty_value(l) && is_whole_number(current_event(l)->text);
 	struct diag *d = error_at(l, WRONG_TYPE, current_event(l)->pos, "expected %s, found %s",
 	                          expected, number ? "a number" : found);
-	load_error_identity(&l->errors, d, "expected %s, found %s", released_wording(expected), found);
+	load_error_identity(&l->errors, d, ID_WRONG_TYPE, message_identity(expected), found);
 	if (is_at(l, EVENT_MAPPING) && strstr(expected, "a list") &&
 	    (strstr(expected, "levels") || strstr(expected, "domains"))) {
 		hint_keys_as_list(l, d);

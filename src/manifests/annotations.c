@@ -1,6 +1,7 @@
 /* annotations - reads what the annotations of faultline say about a workload */
 #include <string.h>
 
+#include "base/messages.h"
 #include "manifests/workloads_p.h"
 
 void read_annotations(const struct resource *r, const struct yaml_node *metadata,
@@ -17,10 +18,9 @@ void read_annotations(const struct resource *r, const struct yaml_node *metadata
 		           is_any_of(yaml_text(k->value), "zone", "node", "none")) {
 			w->survive = k->value->text;
 		} else if (yaml_is(k, "faultline/survive")) {
-			add_resource_error(r, "FL043", k->value, "'faultline/survive' is zone, node or none");
+			add_resource_error(r, "FL043", k->value, MSG_BAD_SURVIVE_ANNOTATION);
 		} else {
-			add_resource_error(r, "FL020", k, "unknown annotation '%s'; there are faultline/system and "
-			                   "faultline/survive", k->text);
+			add_resource_error(r, "FL020", k, MSG_UNKNOWN_ANNOTATION, k->text);
 		}
 	}
 }

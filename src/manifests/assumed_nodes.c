@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/did_you_mean.h"
+#include "base/messages.h"
 #include "base/prose.h"
 #include "manifests/workloads_p.h"
 
@@ -224,8 +225,8 @@ void assume_labels(struct manifests *m, struct workload *w)
 		m, w, "FL605", SEVERITY_NOTE, w->pos,
 		"'%s' has rules for unknown labels of nodes", w->result.name);
 	add_why(m, d, "its rules for %s are taken to permit all nodes", sb_text(&names));
-	diag_identity(m->files.at[w->result.file].diags, d, "'%s' has rules for labels of nodes that are "
-	              "not known: %s. They are taken to permit all nodes", w->result.name, sb_text(&names));
+	diag_identity(m->files.at[w->result.file].diags, d, ID_UNKNOWN_NODE_LABELS, w->result.name,
+	              sb_text(&names));
 	diag_hint(m->files.at[w->result.file].diags, d,
 	          "use the nodes of your cluster: kubectl get nodes -o json > nodes.json, and --nodes "
 	          "nodes.json");

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "manifests/pod_index_p.h"
 #include "manifests/workloads_p.h"
@@ -385,7 +386,7 @@ void report_missing_budgets(struct manifests *m, const uint32_t *covering)
 			e.name);
 		add_why(m, d, "drains may evict all %u members at once; it needs %u", e.replicas, e.needs);
 		bool has_selector = w->selector.first && !w->lookalikes;
-		diag_identity(m->files.at[w->result.file].diags, d, "'%s' has no disruption budget", e.name);
+		diag_identity(m->files.at[w->result.file].diags, d, ID_NO_BUDGET, e.name);
 		set_advice(m, w, d, arena_printf(&m->arena, "add a PodDisruptionBudget with maxUnavailable: 1 and %s",
 		                                 has_selector ? budget_selector(m, w) : "a selector for its pods alone"));
 	}
@@ -444,7 +445,7 @@ static bool report_other_namespace(struct manifests *m, struct pod_index *index,
 		             "'%s' are %sin '%s'", b->names_no_space ? "assumed to be " : "", b->space,
 		             w->result.name, w->names_no_space ? "assumed to be " : "", w->result.space));
 
-	diag_identity(diags, d, "the budget '%s' matches no pod", b->name);
+	diag_identity(diags, d, ID_BUDGET_MATCHES_NOTHING, b->name);
 	diag_hint(diags, d, "give both the same metadata.namespace");
 	w->has_unused_budget = true;
 	return true;
@@ -505,5 +506,5 @@ void check_unused_budget(struct manifests *m, struct pod_index *index,
 	sb_add(&text, "this budget matches no pod: ");
 	sb_add_difference(&text, &b->selector, first->rules.labels, sb_text(&name));
 	struct diag *d = add_budget_finding(m, b, first, "FL604", SEVERITY_WARNING, sb_text(&text));
-	diag_identity(m->files.at[b->file].diags, d, "the budget '%s' matches no pod", b->name);
+	diag_identity(m->files.at[b->file].diags, d, ID_BUDGET_MATCHES_NOTHING, b->name);
 }

@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/intern.h"
+#include "base/messages.h"
 #include "base/prose.h"
 #include "base/table.h"
 #include "manifests/cluster_p.h"
@@ -304,12 +305,12 @@ struct cluster *cluster_read(const struct source *source, struct diag_list *diag
 		add_resources(c, c->tree.documents.at[i], NULL, &amounts);
 	ok = ok && !amounts.failed;
 	if (ok && c->nodes.len == MAX_CLUSTER_NODES) {
-		diag_error(diags, "FL090", ((struct src_pos){0}), "%u nodes or more", MAX_CLUSTER_NODES);
+		diag_error(diags, "FL090", ((struct src_pos){0}), MSG_TOO_MANY_CLUSTER_NODES,
+		           MAX_CLUSTER_NODES);
 		ok = false;
 	}
 	if (ok && !c->nodes.len) {
-		struct diag *d = diag_error(diags, "FL090", ((struct src_pos){0}),
-		                            "the file for --nodes has no Kubernetes nodes");
+		struct diag *d = diag_error(diags, "FL090", ((struct src_pos){0}), MSG_NO_CLUSTER_NODES);
 
 		diag_hint(diags, d, "run: kubectl get nodes -o json > nodes.json");
 		ok = false;

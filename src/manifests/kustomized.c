@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/prose.h"
 #include "manifests/workloads_p.h"
 
@@ -102,7 +103,7 @@ static void report_changed(struct manifests *m, const changed_list *all)
 	                                          "%zu workloads are not checked, because Kustomize may change them",
 	                          all->len);
 
-	diag_identity(diags, d, "workloads that Kustomize may change are not checked");
+	diag_identity(diags, d, ID_KUSTOMIZE_MAY_CHANGE);
 	VEC_EACH(c, all)
 		add_reason(m, d, all, c);
 	if (m->set.has_tried_build)

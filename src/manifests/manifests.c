@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "base/messages.h"
 #include "base/table.h"
 #include "manifests/workloads_p.h"
 
@@ -87,7 +88,7 @@ bool manifests_add(struct manifests *m, const struct source *source, struct diag
 		const struct yaml_node *expression = may_be_template ? find_expression(*document) : NULL;
 
 		if (expression) {
-			diag_error(diags, "FL001", expression->pos, "'{{' begins an expression of a template");
+			diag_error(diags, "FL001", expression->pos, MSG_TEMPLATE_EXPRESSION);
 			return false;
 		}
 	}

@@ -2,6 +2,7 @@
 #include <fnmatch.h>
 
 #include "base/did_you_mean.h"
+#include "base/messages.h"
 #include "manifests/workloads_p.h"
 
 void check_keys(const struct resource *r, const struct yaml_node *mapping,
@@ -17,8 +18,7 @@ void check_keys(const struct resource *r, const struct yaml_node *mapping,
 		}
 		if (!is_known && k->value && s.best && s.distance <= 2)
 			diag_hint(r->m->files.at[r->file].diags,
-			          add_resource_error(r, "FL020", k, "unknown key '%s', which Kubernetes ignores",
-			                             k->text),
+			          add_resource_error(r, "FL020", k, MSG_IGNORED_KEY, k->text),
 			          "did you mean '%s'?", s.best);
 	}
 }
@@ -31,7 +31,7 @@ static void check_places(const struct resource *r, const struct yaml_node *mappi
 		for (const char *const *key = misplaced; *key; key++)
 			if (yaml_is(k, *key))
 				diag_hint(r->m->files.at[r->file].diags,
-				          add_resource_error(r, "FL020", k, "'%s' has no effect here", *key),
+				          add_resource_error(r, "FL020", k, MSG_MISPLACED_KEY, *key),
 				          "move it to %s", place);
 }
 

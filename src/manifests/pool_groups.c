@@ -7,6 +7,7 @@
  */
 #include <stdlib.h>
 
+#include "base/messages.h"
 #include "base/prose.h"
 #include "manifests/workloads_p.h"
 
@@ -268,8 +269,6 @@ static const char *find_advice(const struct group_check *c)
 
 /* ---- findings ---- */
 
-#define GROUP_FAILS "the pools of '%s' may not survive the failure of a %s"
-
 /* Adds the finding at the last pool that can have pods in the domain. */
 static void report_group(struct group_check *c)
 {
@@ -295,7 +294,7 @@ static void report_group(struct group_check *c)
 	}
 	sb_add_names(&pools, names, n < MOST_POOLS_NAMED ? n : MOST_POOLS_NAMED, n);
 	d = add_manifest_finding(c->m, last, "FL601", failure_severity(c->m, last), last->replicas_pos,
-	                         GROUP_FAILS, c->group->name, zone ? "zone" : "node");
+	                         MSG_POOLS_MAY_FAIL, c->group->name, zone ? "zone" : "node");
 	add_why(c->m, d, "%s may together have up to %u of their %u pods %s %s", sb_text(&pools), most,
 	        c->group->replicas, zone ? "in" : "on", domain);
 	add_why(c->m, d, "if %s fails, %u %s left, and '%s' needs %u%s", domain, left, is_or_are(left),
@@ -348,8 +347,9 @@ static void report_shared_domain(const struct group_check *c, const struct workl
                                  const struct workload *b)
 {
 	const bool zone = c->level == FAILURE_OF_ZONE;
-	struct diag *d = add_manifest_finding(c->m, b, "FL601", failure_severity(c->m, b), b->replicas_pos,
-	                                      GROUP_FAILS, c->group->name, zone ? "zone" : "node");
+	struct diag *d = add_manifest_finding(c->m, b, "FL601", failure_severity(c->m, b),
+	                                      b->replicas_pos, MSG_POOLS_MAY_FAIL, c->group->name,
+	                                      zone ? "zone" : "node");
 
 	for (struct workload *w = c->group->first; w; w = w->next_pool)
 		w->result.found[zone ? FINDING_ZONE : FINDING_HOST] = true;

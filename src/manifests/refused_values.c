@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "manifests/workloads_p.h"
 
 #define DIGITS "0123456789"
@@ -25,8 +26,7 @@ static const char *name_of_rule(const struct domain_rule *rule)
 static void check_required_key(const struct rule_check *c, const char *key)
 {
 	if (!yaml_text(yaml_get(c->rule->written, key)))
-		refuse(c, "FL023", c->rule->pos, "Kubernetes refuses this %s: it has no %s",
-		       name_of_rule(c->rule), key);
+		refuse(c, "FL023", c->rule->pos, MSG_REFUSED_MISSING_KEY, name_of_rule(c->rule), key);
 }
 
 static void check_choice(const struct rule_check *c, const char *key, const char *one,
@@ -35,7 +35,7 @@ static void check_choice(const struct rule_check *c, const char *key, const char
 	const struct yaml_node *value = yaml_get(c->rule->written, key);
 
 	if (yaml_text(value) && !is_any_of(value->text, one, other))
-		refuse(c, "FL043", value->pos, "%s is %s or %s, not '%s'", key, one, other, value->text);
+		refuse(c, "FL043", value->pos, MSG_REFUSED_CHOICE, key, one, other, value->text);
 }
 
 static void check_count(const struct rule_check *c, const char *key)
@@ -48,10 +48,9 @@ static void check_count(const struct rule_check *c, const char *key)
 		return;
 	long n = strtol(text, &end, 10);
 	if (*end || end == text || !value->plain)
-		refuse(c, "FL041", value->pos, "Kubernetes refuses '%s': %s is a whole number without quotes",
-		       text, key);
+		refuse(c, "FL041", value->pos, MSG_REFUSED_NUMBER, text, key);
 	else if (n < 1)
-		refuse(c, "FL041", value->pos, "Kubernetes refuses '%s': %s must be at least 1", text, key);
+		refuse(c, "FL041", value->pos, MSG_REFUSED_ZERO, text, key);
 }
 
 /* Rules are listed last first, so that the one after a rule stands before it in the file. */
@@ -66,8 +65,7 @@ static void check_repeat(const struct rule_check *c)
 		    !yaml_is(yaml_get(rule->written, "whenUnsatisfiable"), mode))
 			continue;
 		diag_hint(c->m->files.at[c->w->result.file].diags,
-		          refuse(c, "FL021", rule->pos, "Kubernetes refuses a second spread constraint for %s "
-		                 "with %s", rule->key, mode),
+		          refuse(c, "FL021", rule->pos, MSG_REFUSED_SECOND_SPREAD, rule->key, mode),
 		          "keep either this one or the one in line %u", d->pos.line);
 		return;
 	}
@@ -87,8 +85,7 @@ static void check_constraint(const struct rule_check *c)
 	check_count(c, "maxSkew");
 	check_count(c, "minDomains");
 	if (yaml_text(domains) && yaml_is(yaml_get(written, "whenUnsatisfiable"), "ScheduleAnyway"))
-		refuse(c, "FL043", domains->pos,
-		       "Kubernetes refuses minDomains without whenUnsatisfiable: DoNotSchedule");
+		refuse(c, "FL043", domains->pos, MSG_REFUSED_MIN_DOMAINS);
 	check_repeat(c);
 }
 
@@ -111,19 +108,18 @@ static void check_label_keys(const struct rule_check *c)
 		if (!key)
 			continue;
 		if (!selector || selector->kind != YAML_MAPPING) {
-			refuse(c, "FL023", k->pos, "Kubernetes refuses matchLabelKeys without a labelSelector");
+			refuse(c, "FL023", k->pos, MSG_REFUSED_KEYS_WITHOUT_SELECTOR);
 			return;
 		}
 		if (has_item(yaml_get(written, "mismatchLabelKeys"), key))
-			refuse(c, "FL021", k->pos, "Kubernetes refuses '%s' in both matchLabelKeys and "
-			       "mismatchLabelKeys", key);
+			refuse(c, "FL021", k->pos, MSG_REFUSED_KEY_TWICE, key);
 		else if (selects_key(selector, key) &&
 		         (label_value(c->w->rules.labels, key) ||
 		          is_any_of(c->w->rules.revision_label, key)))
-			diag_hint(c->m->files.at[c->w->result.file].diags,
-			          refuse(c, "FL021", k->pos, "Kubernetes refuses each pod of '%s': '%s' is in both "
-			                 "matchLabelKeys and labelSelector", c->w->result.name, key),
-			          "remove it from matchLabelKeys");
+			diag_hint(
+				c->m->files.at[c->w->result.file].diags,
+				refuse(c, "FL021", k->pos, MSG_REFUSED_KEY_IN_SELECTOR, c->w->result.name, key),
+				"remove it from matchLabelKeys");
 	}
 }
 
@@ -134,10 +130,9 @@ static void check_expressions(const struct rule_check *c)
 		bool has_values = yaml_first(yaml_get(e, "values"));
 
 		if (!is_any_of(operator, "In", "NotIn", "Exists", "DoesNotExist"))
-			refuse(c, "FL043", e->pos, "the operator of a labelSelector is In, NotIn, Exists or "
-			       "DoesNotExist, not '%s'", operator ? operator : "");
+			refuse(c, "FL043", e->pos, MSG_REFUSED_OPERATOR, operator ? operator : "");
 		else if (has_values != is_any_of(operator, "In", "NotIn"))
-			refuse(c, "FL043", e->pos, "Kubernetes refuses the operator %s %s values", operator,
+			refuse(c, "FL043", e->pos, MSG_REFUSED_OPERATOR_VALUES, operator,
 			       has_values ? "with" : "without");
 	}
 }
@@ -147,8 +142,7 @@ bool check_rule_values(struct manifests *m, const struct workload *w, const stru
 	const struct rule_check c = {m, w, d};
 
 	if (!*d->key) {
-		refuse(&c, "FL023", d->pos, "Kubernetes refuses this %s: it has no topologyKey",
-		       name_of_rule(d));
+		refuse(&c, "FL023", d->pos, MSG_REFUSED_NO_TOPOLOGY_KEY, name_of_rule(d));
 		return false;
 	}
 	if (!d->written)
@@ -181,8 +175,8 @@ bool check_budget_values(struct manifests *m, const struct budget *b)
 	if (!b->written)
 		return true;
 	if (b->min_available && b->max_unavailable) {
-		diag_hint(diags, diag_error(diags, "FL021", b->pos, "Kubernetes refuses a budget with both "
-		                            "minAvailable and maxUnavailable"), "remove minAvailable");
+		diag_hint(diags, diag_error(diags, "FL021", b->pos, MSG_REFUSED_BUDGET_BOTH),
+		          "remove minAvailable");
 		ok = false;
 	}
 	ARRAY_EACH(key, keys, COUNT_OF(keys)) {
@@ -190,8 +184,7 @@ bool check_budget_values(struct manifests *m, const struct budget *b)
 
 		if (!yaml_text(value) || is_limit(value))
 			continue;
-		diag_error(diags, "FL041", value->pos, "Kubernetes refuses '%s': %s is a whole number "
-		           "without quotes, or a percentage up to 100%%", value->text, *key);
+		diag_error(diags, "FL041", value->pos, MSG_REFUSED_BUDGET_VALUE, value->text, *key);
 		ok = false;
 	}
 	return ok;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "manifests/requests_p.h"
 
 #define MOST_AMOUNT ((int64_t)1 << 56) /* 64 PiB; larger ones are as good as this */
@@ -76,8 +77,7 @@ const struct quantity *read_amounts(struct amount_reader *r, const struct yaml_n
 			continue;
 		}
 		r->failed = true;
-		d = diag_add(r->diags, "FL043", r->severity, k->value->pos, "'%s' is no amount of '%s'", text,
-		             resource);
+		d = diag_add(r->diags, "FL043", r->severity, k->value->pos, MSG_BAD_AMOUNT, text, resource);
 		diag_hint(r->diags, d, !strcmp(resource, CPU_RESOURCE) ? "write CPUs as in 500m or 1.5" :
 		                                                         "write it as in 512Mi, 2Gi or 4");
 	}

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/glob.h"
+#include "base/messages.h"
 #include "manifests/workloads_p.h"
 
 bool is_setting_for(const struct workload_setting *s, const char *space, const char *name)
@@ -127,7 +128,7 @@ static void report_unknown_system(struct manifests *m, const struct workload *w)
 {
 	struct diag *d = add_manifest_finding(
 		m, w, "FL050", SEVERITY_ERROR, w->system_pos.line ? w->system_pos : w->pos,
-		"unknown system '%s' for '%s'", w->result.system, w->result.name);
+		MSG_UNKNOWN_WORKLOAD_SYSTEM, w->result.system, w->result.name);
 
 	diag_hint(m->files.at[w->result.file].diags, d, "'faultline systems' lists all systems");
 }

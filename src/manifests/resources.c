@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "manifests/workloads_p.h"
 
 /* ---- ports of nodes ---- */
@@ -294,8 +295,7 @@ static void check_separator(const struct resource *r)
 		bool is_kind = k->value && yaml_is(k, "kind");
 
 		if (has_kind && is_kind)
-			add_resource_error(r, "FL021", k, "'kind' is set twice: is a '---' missing before the second "
-			                   "resource?");
+			add_resource_error(r, "FL021", k, MSG_KIND_TWICE);
 		has_kind |= is_kind;
 	}
 }
@@ -305,7 +305,7 @@ static void check_kind(const struct resource *r)
 {
 	for (size_t i = 0; i < COUNT_OF(kinds); i++)
 		if (!ascii_casecmp(r->kind, kinds[i].kind) && strcmp(r->kind, kinds[i].kind) != 0) {
-			add_resource_error(r, "FL043", yaml_get(r->node, "kind"), "unknown kind '%s'; it is '%s'",
+			add_resource_error(r, "FL043", yaml_get(r->node, "kind"), MSG_UNKNOWN_RESOURCE_KIND,
 			                   r->kind, kinds[i].kind);
 			return;
 		}

@@ -1,6 +1,7 @@
 /* room_findings - pods that can't restart elsewhere after a failure */
 #include <string.h>
 
+#include "base/messages.h"
 #include "manifests/displaced_p.h"
 #include "manifests/workloads_p.h"
 
@@ -48,8 +49,7 @@ static void report_failed_domain(struct manifests *m, const struct workload *w,
 	struct diag *d = add_manifest_finding(m, w, "FL608", SEVERITY_NOTE, rule->pos,
 	                                      "%s restart elsewhere if a %s fails", sb_text(&pods), failed);
 	add_why(m, d, "%s", sb_text(&why));
-	diag_identity(diags, d, "pods of '%s' can't restart after the failure of a %s", w->result.name,
-	              failed);
+	diag_identity(diags, d, ID_PODS_CANNOT_RESTART, w->result.name, failed);
 	if (rule->honors_taints)
 		diag_hint(diags, d, "remove minDomains");
 	else
@@ -70,8 +70,7 @@ static bool report_tolerated_failure(struct manifests *m, const struct workload 
 		stays ? "pods of '%s' are never replaced if their node fails" :
 		        "pods of '%s' can be placed on a failed node again", w->result.name);
 	add_why(m, d, "they tolerate the taint of a failed node");
-	diag_identity(m->files.at[w->result.file].diags, d, "pods of '%s' tolerate failed nodes",
-	              w->result.name);
+	diag_identity(m->files.at[w->result.file].diags, d, ID_PODS_TOLERATE_FAILURE, w->result.name);
 	set_advice(m, w, d, "tolerate only the keys that they need, and not node.kubernetes.io/unreachable");
 	return true;
 }
@@ -193,12 +192,12 @@ static void report_shortage(struct manifests *m, const struct room_answer *a, ui
 		d = add_manifest_finding(m, a->most, "FL607", severity, a->most->replicas_pos,
 		                         "at least %u of %u pods stay Pending if %s %s fails", a->pending, pods,
 		                         levels[a->level], a->domain);
-		diag_identity(diags, d, "pods have no room after the failure of a %s", levels[a->level]);
+		diag_identity(diags, d, ID_NO_ROOM_AFTER_FAILURE, levels[a->level]);
 	} else {
 		d = add_manifest_finding(m, a->most, "FL607", severity, a->most->replicas_pos,
 		                         "at least %u of %u pods stay Pending, even if nothing fails",
 		                         a->pending, pods);
-		diag_identity(diags, d, "pods have no room");
+		diag_identity(diags, d, ID_NO_ROOM);
 	}
 	add_why(m, d, "%s", sb_text(&text));
 	diag_hint(diags, d, "%s", !strcmp(lacks, PODS_RESOURCE) || a->most->has_host_ports ? "add nodes" :

@@ -1,4 +1,5 @@
 /* selector_findings - selectors of scheduling rules that match no pod */
+#include "base/messages.h"
 #include "manifests/pod_index_p.h"
 #include "manifests/workloads_p.h"
 
@@ -15,7 +16,7 @@ static void report_no_match(struct manifests *m, struct workload *w, const struc
 	sb_add_difference(&text, s, w->rules.labels, "");
 	d = add_manifest_finding(m, w, "FL604", SEVERITY_WARNING, pos, "this %s %s", what, mistake);
 	add_why(m, d, "%s", sb_text(&text));
-	diag_identity(diags, d, "a %s of '%s' matches no pod", what, w->result.name);
+	diag_identity(diags, d, ID_SELECTOR_MATCHES_NOTHING, what, w->result.name);
 }
 
 static void add_namespaces(struct strbuf *sb, const struct domain_rule *t)
@@ -45,7 +46,7 @@ static void check_namespaces(struct manifests *m, struct pod_index *index, struc
 	                                  "the pods are in '%s'", w->result.space);
 	if (w->names_no_space)
 		set_advice(m, w, d, NAMESPACE_ADVICE);
-	diag_identity(m->files.at[w->result.file].diags, d, "a anti-affinity of '%s' matches no pod",
+	diag_identity(m->files.at[w->result.file].diags, d, ID_AFFINITY_MATCHES_NOTHING,
 	              w->result.name);
 }
 
@@ -61,7 +62,7 @@ static void report_assumed_namespace(struct manifests *m, struct workload *w,
 		"this anti-affinity may match no pod");
 	add_why(m, d, "it is only about the namespace %s", sb_text(&names));
 	add_why(m, d, "'%s' names none, and is assumed to be installed there", w->result.name);
-	diag_identity(m->files.at[w->result.file].diags, d, "a anti-affinity of '%s' matches no pod",
+	diag_identity(m->files.at[w->result.file].diags, d, ID_AFFINITY_MATCHES_NOTHING,
 	              w->result.name);
 	set_advice(m, w, d, NAMESPACE_ADVICE);
 }
@@ -74,8 +75,7 @@ static void report_empty_selector(struct manifests *m, struct workload *w,
 	                                      "this spread constraint counts no pod: its selector is empty");
 
 	w->result.found[FINDING_NO_MATCH] = true;
-	diag_identity(m->files.at[w->result.file].diags, d, "a spread constraint of '%s' matches no pod",
-	              w->result.name);
+	diag_identity(m->files.at[w->result.file].diags, d, ID_SPREAD_MATCHES_NOTHING, w->result.name);
 	if (w->selector.first)
 		set_advice(m, w, d, arena_printf(&m->arena, "set %s", selector_text(&w->selector, &m->arena)));
 }

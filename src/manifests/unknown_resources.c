@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "manifests/workloads_p.h"
 
@@ -155,7 +156,7 @@ static void add_skipped(const struct resource *r, const char *units, const char 
 	struct diag_list *diags = r->m->files.at[r->file].diags;
 	const struct yaml_node *name = yaml_path(r->node, "metadata.name");
 	struct diag *d = diag_add(diags, "FL605", SEVERITY_NOTE, name ? name->pos : r->node->pos,
-	                          "%s '%s' is not checked%s%s", r->kind, r->name ? r->name : "",
+	                          MSG_RESOURCE_NOT_CHECKED, r->kind, r->name ? r->name : "",
 	                          why ? ": " : "", why ? why : "");
 
 	d->service = r->name;

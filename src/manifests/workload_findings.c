@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "base/prose.h"
 #include "manifests/workloads_p.h"
 
@@ -196,8 +197,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 	const char *remedy = is_guess ? NAMESPACE_ADVICE : choose_remedy(m, w);
 	struct diag *d = add_manifest_finding(
 		m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(m, w), weak.pos,
-		"'%s' may not survive the failure of a %s", w->result.name,
-		w->required == FAILURE_OF_ZONE ? "zone" : "node");
+		MSG_WORKLOAD_MAY_FAIL, w->result.name, w->required == FAILURE_OF_ZONE ? "zone" : "node");
 
 	d->label = weak.label;
 	explain_failure(m, w, d);
@@ -216,8 +216,7 @@ static void add_gathering(struct manifests *m, const struct workload *w, const c
 	bool may_have_disks = w->claims || !w->labels_are_known;
 	struct diag *d = add_manifest_finding(
 		m, w, "FL609", is_cordoned && !may_have_disks ? SEVERITY_WARNING : SEVERITY_NOTE,
-		s ? s->pos : w->pos,
-		"pods of '%s' gather while a zone is gone", name);
+		s ? s->pos : w->pos, MSG_PODS_GATHER, name);
 
 	add_why(m, d, "if all nodes of a zone are %s, they move to the other zones and stay there%s",
 	        is_cordoned ? "drained or deleted" : "deleted",
@@ -331,7 +330,7 @@ static void report_pending(struct manifests *m, const struct workload *w)
 	add_why(m, d, "%s only %u of %u to be placed",
 	        w->is_ceph_pool ? "its failure domain permits" : "its rules permit", w->answer.fewest,
 	        r->replicas);
-	diag_identity(diags, d, "'%s' may have pods that never start", r->name);
+	diag_identity(diags, d, ID_PODS_NEVER_START, r->name);
 	explain_pending(m, w, &reason);
 	diag_hint(diags, d, "%s", sb_text(&reason));
 }
@@ -351,9 +350,9 @@ static bool can_update_with_one_less(struct manifests *m, const struct workload 
 /* matchLabelKeys would help a new workload, but the rules of old pods keep new ones out, too. */
 static void report_stuck_update(struct manifests *m, const struct workload *w)
 {
-	struct diag *d = add_manifest_finding(
-		m, w, "FL603", SEVERITY_WARNING, first_pos(w->replicas_pos, w->pos),
-		"an update of '%s' may never end", w->result.name);
+	struct diag *d = add_manifest_finding(m, w, "FL603", SEVERITY_WARNING,
+	                                      first_pos(w->replicas_pos, w->pos), MSG_UPDATE_NEVER_ENDS,
+	                                      w->result.name);
 	const char *advice = "add nodes, or prefer different nodes instead of requiring them";
 
 	add_why(m, d, "no node accepts a new pod until an old one stops, and the update waits for the new "
@@ -375,9 +374,7 @@ static void report_unseen_data(struct manifests *m, const struct workload *w)
 		"'%s' is checked %s: manifests don't show which pods of %s have which data", w->result.name,
 		how, w->result.system);
 
-	diag_identity(m->files.at[w->result.file].diags, d,
-	              "'%s' is checked %s: manifests don't show which pods of %s have which data",
-	              w->result.name,
+	diag_identity(m->files.at[w->result.file].diags, d, ID_POD_DATA_UNKNOWN, w->result.name,
 	              w->system_is_set && w->result.needs > 1 ? "as if all pods had the same data" :
 	                                                        "only for the loss of all pods",
 	              w->result.system);
@@ -387,10 +384,8 @@ static void report_unseen_data(struct manifests *m, const struct workload *w)
 
 static void report_unknown_claim(struct manifests *m, const struct workload *w)
 {
-	struct diag *d = add_manifest_finding(
-		m, w, "FL605", SEVERITY_NOTE, w->pos,
-		"all pods of '%s' mount the claim '%s', which is assumed to work in all zones at once",
-		w->result.name, w->shared_claim.name);
+	struct diag *d = add_manifest_finding(m, w, "FL605", SEVERITY_NOTE, w->pos, MSG_SHARED_CLAIM,
+	                                      w->result.name, w->shared_claim.name);
 
 	set_advice(m, w, d, "check it together with the PersistentVolumeClaim and its StorageClass");
 }
@@ -405,10 +400,8 @@ static void report_single_master(struct manifests *m, const struct workload *w)
 		    other->result.file != w->result.file ||
 		    strcmp(other->result.space, w->result.space) != 0)
 			continue;
-		struct diag *d = add_manifest_finding(
-			m, w, "FL605", SEVERITY_NOTE, w->pos,
-			"'%s' is a single pod, so it is not checked: writes stop when it fails, because the "
-			"replicas in '%s' don't take over", w->result.name, other->result.name);
+		struct diag *d = add_manifest_finding(m, w, "FL605", SEVERITY_NOTE, w->pos, MSG_SINGLE_POD,
+		                                      w->result.name, other->result.name);
 		set_advice(m, w, d, "for automatic failover, run Sentinel");
 		return;
 	}

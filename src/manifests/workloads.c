@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "manifests/workloads_p.h"
 
 uint32_t replica_number(const struct resource *r, const struct yaml_node *node, uint32_t otherwise)
@@ -15,8 +16,8 @@ uint32_t replica_number(const struct resource *r, const struct yaml_node *node, 
 		return otherwise;
 	unsigned long n = text ? strtoul(text, &end, 10) : 0;
 	if (!text || end == text || *end || !is_digit(*text)) {
-		add_resource_error(r, "FL041", node, "the number of pods must be a whole number%s%s%s",
-		                   text ? ", not '" : "", text ? text : "", text ? "'" : "");
+		add_resource_error(r, "FL041", node, MSG_BAD_POD_COUNT, text ? ", not '" : "",
+		                   text ? text : "", text ? "'" : "");
 		return otherwise;
 	}
 	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/diag.h"
+#include "base/messages.h"
 #include "base/sandboxed_child.h"
 #include "base/text.h"
 #include "model/names.h"
@@ -87,7 +88,7 @@ static void report_problem(const struct rule_reporter *t, const struct rule_mess
 	const char *examples = strstr(text, BEFORE_EXAMPLE_NAMES);
 	const int len = (int)(examples ? (size_t)(examples - text) : strlen(text));
 
-	diag_identity(t->diags, d, "the rule '%s' %s%.*s%s", rule->name, p->released_before, len, text,
+	diag_identity(t->diags, d, ID_RULE_PROBLEM, rule->name, p->released_before, len, text,
 	              p->released_after);
 	if (p->hint)
 		diag_hint(t->diags, d, "%s", p->hint);
@@ -147,9 +148,8 @@ static void report_not_run(struct rule_reporter *t)
 	d = diag_error(t->diags, CODE_STOPPED, rule->sql_pos,
 	               "custom rule '%s'%s %s not run: the rules before it used up the limit for the file",
 	               rule->name, sb_text(&also), others ? "were" : "was");
-	diag_identity(t->diags, d,
-	              "the rule '%s'%s %s not asked: all rules of a file share a budget, and it is spent",
-	              rule->name, sb_text(&also), others ? "were" : "was");
+	diag_identity(t->diags, d, ID_RULE_NOT_RUN, rule->name, sb_text(&also),
+	              others ? "were" : "was");
 	diag_hint(t->diags, d, "simplify the rules, or raise --rules-time or --rules-memory");
 	d->rule = rule->name;
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/survive.h"
+#include "base/messages.h"
 #include "model/level_names.h"
 #include "model/names.h"
 #include "rules/check_p.h"
@@ -55,9 +56,8 @@ static void describe_impossible(const struct check *c, uint32_t shard, struct fi
 	CLEANUP(sb_release) struct strbuf setting = {0};
 	const uint32_t voters = count_voters(fp);
 
-	identify(c, ret, "'{shard %u}' can never satisfy %s'%s: {text %s}' with its %u voting replica%s",
-	         shard, fallback ? "its fallback's " : "", is->name, is->expr->text, voters,
-	         voters == 1 ? "" : "s");
+	identify(c, ret, ID_IMPOSSIBLE_QUORUM, shard, fallback ? "its fallback's " : "", is->name,
+	         is->expr->text, voters, voters == 1 ? "" : "s");
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' can never satisfy %s'%s: {text %s}'", shard,
 	              fallback ? "its fallback's " : "", is->name, is->expr->text);
 	sb_add_phrase(&ret->why, NULL, "it has {count %u|voting replica|voting replicas}", voters);
@@ -129,8 +129,7 @@ static void describe_even(const struct check *c, uint32_t shard, struct finding_
 		sb_add(&ret->alternative, "set 'system: stateless' for an app, or 'system: keepalived' for a "
 		                          "shared address");
 	}
-	identify(c, ret, "'{shard %u}' has %u voting replicas: a majority of %u survives no more deaths "
-	         "than one of %u", shard, n, n, n - 1);
+	identify(c, ret, ID_EVEN_VOTERS, shard, n, n, n - 1);
 }
 
 /* ---- quorums that don't overlap ---- */
@@ -232,8 +231,7 @@ static void describe_missed_reads(const struct check *c, uint32_t shard, struct 
 	sb_add_setting_name(&setting, c->sv, QUORUM_READ);
 	sb_addf(&ret->hint, "raise %s until both add up to more than the %u voting replicas",
 	        sb_text(&setting), count_voters(class_of(c, shard)));
-	identify(c, ret, "'{shard %u}': a read by 'read: {text %s}' need not meet a write acknowledged by "
-	         "'ack: {text %s}', and may miss the newest one", shard, read, ack);
+	identify(c, ret, ID_READ_MISSES_WRITE, shard, read, ack);
 }
 
 static void describe_missed_writes(const struct check *c, uint32_t shard, struct finding_text *ret)
@@ -245,8 +243,7 @@ static void describe_missed_writes(const struct check *c, uint32_t shard, struct
 	sb_add_phrase(&ret->why, NULL, "the quorums of two writes ({text %s}) may not overlap", ack);
 	sb_add_setting_name(&setting, c->sv, QUORUM_ACK);
 	sb_addf(&ret->hint, "require a majority of all voting replicas in %s", sb_text(&setting));
-	identify(c, ret, "'{shard %u}': two writes, each acknowledged by 'ack: {text %s}', need not meet: "
-	         "replicas may come to differ", shard, ack);
+	identify(c, ret, ID_WRITES_MISS_EACH_OTHER, shard, ack);
 }
 
 /* ---- two replicas on one domain ---- */
@@ -292,9 +289,9 @@ static void describe_two_on_one_domain(const struct check *c, uint32_t shard,
 	if (!hint_domain_with_room(c, shard, (struct room){lowest_level(c->m), ROOT, 1}, MOVE_REPLICA,
 	                           &ret->hint))
 		sb_add(&ret->hint, "move one of them to a new machine");
-	identify(c, ret, "'{shard %u}' has two replicas on ", shard);
+	identify(c, ret, ID_TWO_REPLICAS_ON, shard);
 	identify_places(c, ret, ret->domains, 1);
-	identify(c, ret, ": they die together");
+	identify(c, ret, ID_FAIL_TOGETHER);
 }
 
 /* ---- replicas on zones ---- */
@@ -341,9 +338,9 @@ static void describe_wide_replica(const struct check *c, uint32_t shard, struct 
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has a replica on the whole of {domain %u}", shard,
 	              p);
 	sb_add(&ret->why, "it counts as up until all machines there fail");
-	identify(c, ret, "'{shard %u}' has a replica on ", shard);
+	identify(c, ret, ID_REPLICA_ON, shard);
 	identify_places(c, ret, &p, 1);
-	identify(c, ret, ", so it counts as up until all machines there fail");
+	identify(c, ret, ID_WIDE_REPLICA);
 	while (has_children(c->m, p))
 		p++;
 	sb_add_phrase(&ret->hint, c->m, "list the machine that has it, such as {place %u}", p);
@@ -438,8 +435,7 @@ static void describe_stretch(const struct check *c, uint32_t shard, struct findi
 	if (!strcmp(assumed + len, ": root") && strcmp(called, "rack") != 0) /* one datacenter? */
 		sb_addf(&ret->alternative, "if each %s is a '%.*s' of the system, write '%.*s: %s'", called,
 		        len, assumed, len, assumed, called);
-	identify(c, ret, "'{shard %u}' is stretched over two domains of level {level %u}, and can't write "
-	         "without one of them", shard, level);
+	identify(c, ret, ID_STRETCHED, shard, level);
 }
 
 void evaluate_advice(const struct check *c)
@@ -490,7 +486,7 @@ void evaluate_levels(const struct check *c)
 		sb_add_phrase(&w.hint, c->m, "add another {kind %u} to the topology", level);
 		sb_add(&w.alternative, "require only narrower levels");
 		identify_places(c, &w, &d, 1);
-		identify(c, &w, " is the only domain of its level: whatever is in it has nowhere else to live");
+		identify(c, &w, ID_ONLY_DOMAIN);
 		report_text(c, "FL406", c->m->domains[d].pos, NULL, &w);
 	}
 }

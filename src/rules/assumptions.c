@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/spread.h"
+#include "base/messages.h"
 #include "model/assumed_setting.h"
 #include "model/doubts.h"
 #include "rules/check_p.h"
@@ -29,7 +30,7 @@ void evaluate_need_modes(const struct check *c)
 		sb_add_phrase(&w.hint, c->m, "write 'needs: {{{service %u}: %s}'", need->service,
 		              need_mode_names[need->advised]);
 		diag_identity(c->diags, report_text(c, "FL418", need->pos, NULL, &w),
-		              "a dependency is stronger than that of the system");
+		              ID_STRONGER_DEPENDENCY);
 	}
 }
 
@@ -171,8 +172,7 @@ void evaluate_assumed_spread(const struct check *c)
 	sb_add_phrase(&w.why, c->m, "it meets 'survive' only if no {level %u} has more than "
 	              "{count %u|copy|copies}", limit->level, limit->most);
 	hint_spread(c, limit->level, limit->most, &w);
-	identify(c, &w, "'{name %u}' meets 'survive' only if no {level %u} has more than "
-	         "{count %u|copy|copies}", c->sv->name, limit->level, limit->most);
+	identify(c, &w, ID_ASSUMED_SPREAD, c->sv->name, limit->level, limit->most);
 	sb_add_phrase(&w.assumption, c->m, "{name %u} keeps at most {count %u|copy|copies} in each "
 	              "{kind %u}", c->sv->name, limit->most, limit->level);
 	report_text(c, "FL428", c->sv->pos, NULL, &w);
@@ -198,7 +198,7 @@ void evaluate_unused_settings(const struct check *c)
 		}
 		sb_add(&w.further_why, a->effect ? a->effect : "");
 		diag_identity(c->diags, report_text(c, "FL423", a->ignored_pos, NULL, &w),
-		              "the setting '%s' doesn't change results", a->set_by);
+		              ID_UNUSED_SETTING, a->set_by);
 	}
 }
 
@@ -213,8 +213,7 @@ void evaluate_nesting(const struct check *c)
 	sb_add(&w.why, "each counts as a single machine, so results can be too optimistic");
 	doubt_survival(c, "replicas on different levels");
 	sb_add(&w.hint, "place all of them on domains of the same level");
-	diag_identity(c->diags, report_text(c, "FL424", c->sv->pos, NULL, &w),
-	              "replicas on different levels count as single machines");
+	diag_identity(c->diags, report_text(c, "FL424", c->sv->pos, NULL, &w), ID_MIXED_LEVELS);
 }
 
 /* Reports round-trip times of shared domains, where the file format accepts them. */
@@ -235,7 +234,6 @@ void evaluate_shared_rtt(const struct check *c)
 		              s->name);
 		sb_add(&w.hint, "set it under 'domains', for a level or a topology domain");
 		sb_add(&w.alternative, "set it under 'links', between two domains");
-		diag_identity(c->diags, report_text(c, "FL423", s->pos, NULL, &w),
-		              "the 'rtt' of a shared domain has no effect");
+		diag_identity(c->diags, report_text(c, "FL423", s->pos, NULL, &w), ID_SHARED_RTT);
 	}
 }

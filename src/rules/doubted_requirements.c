@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/doubted_requirements.h"
+#include "base/messages.h"
 #include "rules/check_p.h"
 #include "words/doubt_words.h"
 #include "words/phrases.h"
@@ -58,7 +59,7 @@ static void report_requirement(const struct check *c, const struct doubted_requi
 	sb_add_phrase(&w.further_why, c->m, "if %s, {name %u} can %s", sb_text(&reading), c->sv->name,
 	              doubted_harm(r));
 	add_hint_to_settle(&w.hint, c->m, r->doubt);
-	identify(c, &w, "'{text %s}' depends on the doubt {text %s}", r->goal->text, r->doubt->id);
+	identify(c, &w, ID_REQUIREMENT_IN_DOUBT, r->goal->text, r->doubt->id);
 	report_text(c, "FL430", r->goal->pos, NULL, &w);
 }
 
@@ -77,7 +78,7 @@ static void report_unseen_shards(const struct check *c, const struct doubt *d)
 	sb_add(&w.message, "can't tell whether all shards meet the requirements");
 	sb_add_doubt(&w.why, c->m, d);
 	add_hint_to_settle(&w.hint, c->m, d);
-	identify(c, &w, "shards are unseen because of the doubt {text %s}", d->id);
+	identify(c, &w, ID_UNSEEN_SHARDS, d->id);
 	report_text(c, "FL430", d->pos, NULL, &w);
 }
 
@@ -166,8 +167,7 @@ static void describe_location(const struct check *c, uint32_t shard, struct find
 	sb_add_doubt(&ret->why, c->m, d);
 	add_hint_to_settle(&ret->hint, c->m, d);
 	set_result(c, survive_item(c, goal), REQUIREMENT_IN_DOUBT, "unknown {kind %u}", d->level);
-	identify(c, ret, "'{shard %u}' may not survive '{text %s}': the {level %u} of some replicas is "
-	         "unknown, so they may be with others", shard, goal->text, d->level);
+	identify(c, ret, ID_LOCATION_IN_DOUBT, shard, goal->text, d->level);
 }
 
 void evaluate_locations(const struct check *c)

@@ -1,6 +1,7 @@
 /* generated - finds generated shards on machines of other services, FL417 */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/table.h"
 #include "base/text.h"
 #include "model/names.h"
@@ -149,7 +150,7 @@ void evaluate_generated(const struct check *c)
 		sb_add_phrase(&w.why, c->m, "{domain %u} is listed only for {service %u}", o.first,
 		              o.other[o.first]);
 		hint_machines(c, &o, &w.hint);
-		identify(c, &w, "generated shards are on machines of other services");
+		identify(c, &w, ID_GENERATED_ON_OTHERS);
 		report_text(c, "FL417", c->sv->anywhere, NULL, &w);
 	}
 	free_all(o.other, o.used);

@@ -1,6 +1,7 @@
 /* headings - finds topologies that mean something else than they seem to, FL425 */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/table.h"
 #include "model/guessed_levels.h"
 #include "model/level_names.h"
@@ -35,8 +36,7 @@ static void report_heading(const struct check *c, domain_id d)
 
 	sb_add_phrase(&w.message, c->m, "'{name %u}' seems to be a heading", domain->name);
 	sb_add_phrase(&w.why, c->m, "it counts as a domain at level {level %u}", domain->level);
-	identify(c, &w, "'{name %u}' seems to be a heading, but counts as a domain at level {level %u}",
-	         domain->name, domain->level);
+	identify(c, &w, ID_HEADING_AS_DOMAIN, domain->name, domain->level);
 	sb_add_phrase(&w.hint, c->m, "remove '{name %u}', and list its domains directly in ", domain->name);
 	if (domain->parent == ROOT)
 		sb_add(&w.hint, "'topology'");
@@ -69,8 +69,7 @@ static bool evaluate_listed_twice(const struct check *c)
 		sb_add_phrase(&w.hint, c->m, "write what is in it there, as in '{name %u}: {{{name %u}: [...]}'",
 		              all[all[d].parent].name, all[d].name);
 		sb_add(&w.alternative, "if it only shares power or a network with others, use 'shared'");
-		identify(c, &w, "'{name %u}' is listed twice: as a domain of its own, and as an empty one in "
-		         "'{name %u}'", all[d].name, all[all[d].parent].name);
+		identify(c, &w, ID_LISTED_TWICE, all[d].name, all[all[d].parent].name);
 		report_text(c, "FL425", all[table_value(&outer, i)].pos, NULL, &w);
 		return true; /* the others have the same cause */
 	}
@@ -101,8 +100,7 @@ static void evaluate_order_of_levels(const struct check *c)
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 	sb_add(&w.message, "'levels' begins with the narrowest level");
 	sb_add_phrase(&w.why, m, "'{name %u}' is at level {level %u}", m->domains[1].name, 1);
-	identify(c, &w, "'levels' begins with the narrowest one, so '{name %u}' is at level {level %u}",
-	         m->domains[1].name, 1);
+	identify(c, &w, ID_LEVELS_REVERSED, m->domains[1].name, 1);
 	sb_add(&w.hint, "write 'levels: [");
 	for (uint32_t level = m->nlevels; level; level--)
 		sb_add_phrase(&w.hint, m, "{level %u}%s", level, level > 1 ? ", " : "]'");
@@ -128,8 +126,7 @@ static void evaluate_unused_levels(const struct check *c)
 	sb_add_phrase(&w.why, m, "'{name %u}' is at level {level %u}", m->domains[d].name, used);
 	sb_addf(&w.hint, "list only the %u levels of the topology in 'levels'", used);
 	sb_add(&w.alternative, "add the domains that are missing");
-	identify(c, &w, "'{name %u}' is at level {level %u}, and nothing is at level {level %u}",
-	         m->domains[d].name, used, m->nlevels);
+	identify(c, &w, ID_EMPTY_LEVEL, m->domains[d].name, used, m->nlevels);
 	report_text(c, "FL425", m->domains[d].pos, NULL, &w);
 }
 

@@ -1,5 +1,6 @@
 /* latency - checks for failures that leave a shard with a distant quorum, FL412 */
 #include "analysis/survive.h"
+#include "base/messages.h"
 #include "rules/check_p.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
@@ -45,9 +46,9 @@ static void describe_slowdown(const struct check *c, uint32_t shard, struct find
 	add_wait(&ret->why, c, shard, "now", &s.before);
 	add_wait(&ret->further_why, c, shard, "then", &s.after);
 	sb_add(&ret->hint, "place one more replica close to the others");
-	identify(c, ret, "'{shard %u}' falls back to a far quorum: when ", shard);
+	identify(c, ret, ID_FAR_QUORUM, shard);
 	identify_failures(c, ret);
-	identify(c, ret, ", a write takes {time %jd} instead of {time %jd}", s.after.time, s.before.time);
+	identify(c, ret, ID_SLOWER_WRITE, s.after.time, s.before.time);
 }
 
 void evaluate_latency(const struct check *c)

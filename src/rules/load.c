@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "analysis/load.h"
+#include "base/messages.h"
 #include "rules/check_p.h"
 #include "words/load_words.h"
 #include "words/phrases.h"
@@ -74,11 +75,11 @@ static void identify_overload(const struct check *c, const struct load_goal *goa
 {
 	identify(c, w, "when ");
 	identify_places(c, w, &o->failed, 1);
-	identify(c, w, " fails, {place %u} %s %u %% of what it can", o->machine,
+	identify(c, w, ID_OVERLOAD, o->machine,
 	         o->load.certain ? "must carry at least" : "may have to carry",
 	         load_percent(o->load.now));
 	if (goal->most != 1)
-		identify(c, w, "; the limit is %u %%", load_percent(goal->most));
+		identify(c, w, ID_LOAD_LIMIT, load_percent(goal->most));
 }
 
 static void report_overload(const struct check *c, const struct load_goal *goal,

@@ -1,4 +1,5 @@
 /* needs - checks for failures that break a service through its dependencies, FL204 */
+#include "base/messages.h"
 #include "rules/check_p.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
@@ -65,18 +66,17 @@ static void hint_weaker_need(const struct check *c, const struct survive_goal *g
 static void identify_need(const struct check *c, const struct survive_goal *goal,
                           enum target target, const struct need_failure *f, struct finding_text *w)
 {
-	identify(c, w, "%s of '{name %u}' %s not survive '{text %s}': when ", target_names[target],
-	         c->sv->name, target == TARGET_DATA ? "does" : "do", goal->text);
+	identify(c, w, ID_NEED_NOT_SURVIVED, target_names[target], c->sv->name,
+	         target == TARGET_DATA ? "does" : "do", goal->text);
 	identify_failures(c, w);
 	if (f->needed != NO_SERVICE)
-		identify(c, w, ", the service '{name %u}' that it needs stops",
-		         c->m->services[f->needed].name);
+		identify(c, w, ID_NEED_STOPS, c->m->services[f->needed].name);
 	else if (target != TARGET_DATA)
 		identify(c, w, ", %s stop", target_names[target]);
 	else if (first_storage(c->m, c->sv))
-		identify(c, w, ", the storage that it needs may lose data");
+		identify(c, w, ID_STORAGE_LOSES_DATA);
 	else
-		identify(c, w, ", the newest data may be gone");
+		identify(c, w, ID_RECENT_DATA_LOST);
 }
 
 static void explain_need(const struct check *c, const struct survive_goal *goal, enum target target,
@@ -135,9 +135,8 @@ static void report_undecided(const struct check *c, const struct survive_goal *g
 	sb_add(&w.why, needs ? "there are too many ways in which its dependencies can fail" :
 	                       "there are too many combinations of failures to check");
 	sb_add(&w.hint, "set a longer --budget to check more of them");
-	identify(c, &w, "whether %s of '{name %u}' %s '{text %s}' is not decided: there are too many ways "
-	         "to stop the services that it needs", target == TARGET_WRITES ? "writes" : "reads",
-	         c->sv->name, needs ? "survive" : "survives", goal->text);
+	identify(c, &w, ID_NEEDS_UNDECIDED, target == TARGET_WRITES ? "writes" : "reads", c->sv->name,
+	         needs ? "survive" : "survives", goal->text);
 	set_result(c, survive_item(c, goal), REQUIREMENT_IN_DOUBT, "too many combinations");
 	report_text(c, "FL411", goal->pos, NULL, &w)->is_undecided = true;
 }

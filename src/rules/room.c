@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "analysis/survive.h"
+#include "base/messages.h"
 #include "engine/repair.h"
 #include "rules/check_p.h"
 #include "words/phrases.h"
@@ -38,8 +39,7 @@ static void report_shortage(const struct check *c, const struct missing_room *s)
 	sb_add(&w.hint, "add machines, or remove data");
 	identify(c, &w, "when ");
 	identify_places(c, &w, w.domains, 1);
-	identify(c, &w, " fails, the other machines have no room for {size %f} of '{name %u}', so %u of %u "
-	         "shards stay a replica short", s->bytes, c->sv->name, s->shards, c->sv->nshards);
+	identify(c, &w, ID_NO_ROOM_FOR_DATA, s->bytes, c->sv->name, s->shards, c->sv->nshards);
 	report_text(c, "FL313", c->sv->pos, NULL, &w);
 }
 
@@ -52,8 +52,7 @@ static void report_untried(const struct check *c, uint8_t level, uint32_t untrie
 	sb_add_phrase(&w.why, NULL, "it has for those with the most data, and "
 	              "{count %u|other was|others were} not tried", untried);
 	sb_add(&w.hint, "set a longer --budget to check more of them");
-	identify(c, &w, "can't determine whether the other machines have room for '{name %u}' after the "
-	         "failure of each {level %u}", c->sv->name, level);
+	identify(c, &w, ID_ROOM_UNDECIDED, c->sv->name, level);
 	report_text(c, "FL313", c->sv->pos, NULL, &w)->is_undecided = true;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/analysis.h"
+#include "base/messages.h"
 #include "model/actions.h"
 #include "rules/check_p.h"
 #include "words/broken.h"
@@ -65,6 +66,6 @@ void evaluate_found(const struct check *c)
 	sb_add_phrase(&w.hint, NULL, "to check this state, run: faultline check {file %s}%s",
 	              *file == '<' ? "-" : file, " --after " AS_FOUND);
 	sb_add(&w.alternative, "remove the scenario once it is history");
-	identify(c, &w, "the scenario '%s' breaks shards", AS_FOUND);
+	identify(c, &w, ID_SCENARIO_BREAKS, AS_FOUND);
 	report_text(c, CODE_AS_FOUND, found->pos, NULL, &w);
 }

@@ -1,5 +1,6 @@
 /* spread - checks how many replicas of a shard share a domain, FL1xx */
 #include "analysis/spread.h"
+#include "base/messages.h"
 #include "base/prose.h"
 #include "rules/check_p.h"
 #include "words/name_words.h"
@@ -49,17 +50,17 @@ static void describe_copies(const struct check *c, uint32_t shard, struct findin
 
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has too few {kinds %u} for its %u copies", shard,
 	              goal->level, fp->copies);
-	identify(c, ret, "'{shard %u}' has %u copies of its data, ", shard, fp->copies);
+	identify(c, ret, ID_SPREAD_COPIES, shard, fp->copies);
 	if (goal->kind == SPREAD_AT_LEAST) {
 		sb_addf(&ret->why, "its machines are in %u, and 'spread' requires copies in %u", domains,
 		        goal->count);
-		identify(c, ret, "which can't be in %u domains", goal->count);
+		identify(c, ret, ID_SPREAD_TOO_FEW_COPIES, goal->count);
 	} else {
 		sb_addf(&ret->why, "its machines are in %u, and 'spread' allows %u in each", domains,
 		        most_copies(fp, goal));
-		identify(c, ret, "more than %u per domain allow", most_copies(fp, goal));
+		identify(c, ret, ID_SPREAD_TOO_MANY_COPIES, most_copies(fp, goal));
 	}
-	identify(c, ret, " at level {level %u}: its machines are in %u", goal->level, domains);
+	identify(c, ret, ID_SPREAD_MACHINES, goal->level, domains);
 	sb_add_phrase(&ret->hint, c->m, "list machines in more {kinds %u}", goal->level);
 	sb_add(&ret->alternative, "change 'replication_factor'");
 	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "too few {kinds %u}", goal->level);
@@ -158,7 +159,7 @@ static void describe_too_many(const struct check *c, uint32_t shard, struct find
 	else
 		hint_change(c, shard, goal, (struct remedy){too_many, false, most}, ret);
 	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "%u in %s", t.most, sb_text(&ret->names));
-	identify(c, ret, "'{shard %u}' has %u replicas in ", shard, t.most);
+	identify(c, ret, ID_REPLICAS_IN, shard, t.most);
 	identify_places(c, ret, p, 1);
 	identify(c, ret, ", at most %u %s %s", most, is_or_are(most),
 	         goal->kind == SPREAD_EVEN ? "even" : "allowed");
@@ -185,7 +186,7 @@ static void describe_too_few(const struct check *c, uint32_t shard, struct findi
 	         goal->level == LEVEL_SHARED ? "shared domain" : "domain", t.distinct == 1 ? "" : "s");
 	if (goal->level != LEVEL_SHARED)
 		identify(c, ret, " of level {level %u}", goal->level);
-	identify(c, ret, ", at least %u %s asked for", goal->count, is_or_are(goal->count));
+	identify(c, ret, ID_SPREAD_MINIMUM, goal->count, is_or_are(goal->count));
 	uint32_t replicas = 0;
 	for (uint16_t i = 0; i < fp->n; i++)
 		replicas += counts_for_spread(fp, i);
@@ -220,9 +221,9 @@ static void describe_above(const struct check *c, uint32_t shard, struct finding
 	              shard, p);
 	sb_add_phrase(&ret->why, c->m, "the file doesn't say on which {kind %u} it is", goal->level);
 	sb_add_phrase(&ret->hint, c->m, "place it on a specific {kind %u}", goal->level);
-	identify(c, ret, "'{shard %u}' has a replica on ", shard);
+	identify(c, ret, ID_REPLICA_ON, shard);
 	identify_places(c, ret, &p, 1);
-	identify(c, ret, ", above the level {level %u}: it is left out of this spread", goal->level);
+	identify(c, ret, ID_SPREAD_ABOVE_LEVEL, goal->level);
 }
 
 void evaluate_spread(const struct check *c)

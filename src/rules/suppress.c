@@ -6,6 +6,7 @@
 
 #include "base/ascii.h"
 #include "base/did_you_mean.h"
+#include "base/messages.h"
 #include "base/table.h"
 #include "base/text.h"
 #include "rules/rule_list.h"
@@ -153,7 +154,7 @@ static void report_invalid_comment(struct ignore_entries *o, const struct ignore
 	struct diag *d = diag_add(o->diags, "FL413", rule_by_code("FL413")->severity, r->pos,
 	                          "ignore comment has no effect: %s", why);
 
-	diag_identity(o->diags, d, "this ignore does not apply: %s", released);
+	diag_identity(o->diags, d, ID_IGNORE_INVALID, released);
 	diag_hint(o->diags, d, "%s", hint);
 }
 
@@ -250,8 +251,7 @@ static void report_unused(struct ignore_entries *o, const struct selection *sele
 		struct diag *d = diag_add(o->diags, "FL414", rule_by_code("FL414")->severity, r->pos,
 		                          "unused ignore comment: there is no %s %s", code, where);
 		/* without the number of the line, which changes when lines move */
-		diag_identity(o->diags, d, "this ignore silences nothing: there is no %s %s", code,
-		              r->whole_file ? where : "on its line");
+		diag_identity(o->diags, d, ID_IGNORE_UNUSED, code, r->whole_file ? where : "on its line");
 		diag_hint(o->diags, d, "remove %s from the comment", code);
 	}
 }

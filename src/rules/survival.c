@@ -1,6 +1,7 @@
 /* survival - checks whether services survive required failures, FL201 to FL203 */
 #include <stdlib.h>
 
+#include "base/messages.h"
 #include "rules/check_p.h"
 #include "words/phrases.h"
 #include "words/why_words.h"
@@ -36,7 +37,7 @@ static void identify_outage(const struct check *c, struct finding_text *w, const
 	else if (is_yes_or_partial(o->reads))
 		identify(c, w, "writes stop");
 	else
-		identify(c, w, "writes and reads stop");
+		identify(c, w, ID_ALL_REQUESTS_STOP);
 }
 
 static void identify_loss(const struct check *c, struct finding_text *w, enum data_verdict data)
@@ -65,7 +66,7 @@ static void describe_failure(const struct check *c, uint32_t shard, const struct
 
 static void identify_missed(const struct check *c, uint32_t shard, struct finding_text *w)
 {
-	identify(c, w, "'{shard %u}' does not survive '{text %s}': when ", shard, goal_of(c)->text);
+	identify(c, w, ID_NOT_SURVIVED, shard, goal_of(c)->text);
 	identify_failures(c, w);
 	identify(c, w, ", ");
 }
@@ -134,8 +135,7 @@ static void describe_undecided(const struct check *c, uint32_t shard, struct fin
 	sb_add(&ret->why, "there are too many combinations of domains to check");
 	sb_add(&ret->hint, "require fewer simultaneous failures");
 	set_result(c, survive_item(c, goal_of(c)), REQUIREMENT_IN_DOUBT, "too many combinations");
-	identify(c, ret, "whether '{shard %u}' survives '{text %s}' is not decided: there are too many "
-	         "sets of domains to try them all", shard, ret->requirement);
+	identify(c, ret, ID_SURVIVAL_UNDECIDED, shard, ret->requirement);
 }
 
 /* ---- failures that end a local quorum ---- */
@@ -179,10 +179,9 @@ static void describe_stranded(const struct check *c, uint32_t shard, struct find
 	sb_add_phrase(&ret->hint, c->m, "add or spread replicas in each {kind %u}", local);
 	sb_add_phrase(&ret->alternative, c->m, "let clients use another {kind %u}, and ignore this "
 	              "warning", local);
-	identify(c, ret, "'{shard %u}' survives '{text %s}' only for some clients: when ", shard,
-	         goal_of(c)->text);
+	identify(c, ret, ID_SOME_CLIENTS, shard, goal_of(c)->text);
 	identify_failures(c, ret);
-	identify(c, ret, ", %s stop in that {kind %u}", target_names[t], local);
+	identify(c, ret, ID_CLIENTS_STOP, target_names[t], local);
 }
 
 /* ---- data that is safe only while all replicas are in sync ---- */
@@ -231,8 +230,7 @@ static void describe_sync(const struct check *c, uint32_t shard, struct finding_
 	else
 		sb_add_phrase(&ret->message, c->m, "'{shard %u}' can lose writes while replicas lag", shard);
 	sb_add(&ret->why, "it keeps accepting writes when too few replicas are in sync");
-	identify(c, ret, "'{shard %u}' keeps its data through '{text %s}' only while every replica is in "
-	         "sync: with just enough in sync to write, when ", shard, goal_of(c)->text);
+	identify(c, ret, ID_SAFE_ONLY_IN_SYNC, shard, goal_of(c)->text);
 	identify_failures(c, ret);
 	identify(c, ret, ", ");
 	identify_loss(c, ret, DATA_RECENT_LOST);
@@ -290,18 +288,17 @@ static const char *explain_broken(const struct check *c, uint32_t shard, struct 
 	if (!start) {
 		sb_addf(&ret->why, "a write can be acknowledged by fewer than the %u replicas needed to "
 		        "reconstruct it", why.min_fragments);
-		identify(c, ret, "a write may be acknowledged by fewer replicas than the %u that its data is "
-		         "rebuilt from", why.min_fragments);
+		identify(c, ret, ID_FEW_ACKNOWLEDGMENTS, why.min_fragments);
 		return "can lose writes";
 	}
 	if (state_outcome(start, shard)->stopped_by_shard) {
 		sb_add(&ret->why, "another shard of the service is down");
-		identify(c, ret, "it stops because another shard of the service is down");
+		identify(c, ret, ID_OTHER_SHARD_DOWN);
 		return "accepts no writes";
 	}
 	if (why.outcome.data == DATA_SAFE) {
 		sb_add(&ret->why, "it becomes unavailable once the current failover completes");
-		identify(c, ret, "it stops once what is under way has settled");
+		identify(c, ret, ID_STOPS_WHEN_SETTLED);
 		return "stops";
 	}
 	why_data(&ret->why, &why);

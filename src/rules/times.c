@@ -1,4 +1,5 @@
 /* times - checks RPO and RTO in the required failures, FL301, FL302 and FL410 */
+#include "base/messages.h"
 #include "rules/check_p.h"
 #include "words/phrases.h"
 #include "words/why_words.h"
@@ -77,12 +78,12 @@ static void identify_time(const struct check *c, const struct time_finding *t, u
 	if (seen == DURATION_NONE)
 		identify(c, w, "%s", t->rpo ? "may lose writes without bound" : "does not come back by itself");
 	else if (t->rpo)
-		identify(c, w, "may lose the newest {time %jd} of writes", seen);
+		identify(c, w, ID_RPO_MISSED, seen);
 	else
-		identify(c, w, "takes %s to write again", duration_text(seen, span));
+		identify(c, w, ID_RTO_MISSED, duration_text(seen, span));
 	identify(c, w, " when ");
 	identify_failures(c, w);
-	identify(c, w, ": the target is {time %jd}", t->goal->limit);
+	identify(c, w, ID_TIME_TARGET, t->goal->limit);
 }
 
 /* Appends what a shard does, as a predicate: "pauses 30 s". */
@@ -244,7 +245,7 @@ static void report_unchecked(const struct check *c, const struct time_finding *t
 		              deepest_replica_level(c));
 	else /* an external service is on the root, which has no level */
 		sb_add(&w.hint, "remove the requirement");
-	identify(c, &w, "the target is not judged: the service has no 'survive'");
+	identify(c, &w, ID_TIME_WITHOUT_SURVIVE);
 	set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "'survive' is missing");
 	report_text(c, "FL410", t->goal->pos, NULL, &w)->is_undecided = true;
 }
@@ -257,8 +258,7 @@ static void report_undecided(const struct check *c, const struct time_finding *t
 	              w.requirement);
 	sb_add(&w.why, "there are too many combinations to check");
 	sb_add(&w.hint, "require fewer simultaneous failures");
-	identify(c, &w, "whether the target is always met is not decided: there are too many ways in "
-	         "which it could fail");
+	identify(c, &w, ID_TIME_UNDECIDED);
 	set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "too many combinations");
 	report_text(c, "FL411", t->goal->pos, NULL, &w)->is_undecided = true;
 }

@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "analysis/traffic.h"
+#include "base/messages.h"
 #include "rules/check_p.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
@@ -18,7 +19,7 @@ static void explain_flow(const struct check *c, const struct traffic_flow *f, do
 	identify_places(c, w, &f->from, 1);
 	identify(c, w, " to ");
 	identify_places(c, w, &f->to, 1);
-	identify(c, w, ", over a link of %s", bandwidth);
+	identify(c, w, ID_LINK_BANDWIDTH, bandwidth);
 }
 
 /* Rounds up to three significant digits. */
@@ -110,10 +111,9 @@ static void evaluate_refills(struct check *c, const struct traffic *t, uint8_t l
 	              time_text(d->refill_s, refill), place, time_text(pause, next));
 	sb_add(&w.hint, d->assumed ? "set 'bandwidth', if yours differs from the default" :
 	                             "use more bandwidth, or less data on each machine");
-	identify(c, &w, "what is on ");
+	identify(c, &w, ID_REFILL_OF);
 	identify_places(c, &w, &place, 1);
-	identify(c, &w, " takes %s to copy anew, and a domain of level {level %u} dies every %s", refill,
-	         level, next);
+	identify(c, &w, ID_SLOW_REFILL, refill, level, next);
 	report_text(c, "FL312", c->m->domains[place].pos, NULL, &w);
 }
 
@@ -170,8 +170,7 @@ static void describe_leader(const struct check *c, uint32_t shard, struct findin
 	sb_add_phrase(&ret->why, c->m, "replication would cost {money %f} a month instead of {money %f}",
 	              found.cost_after, found.cost_before);
 	sb_add(&ret->hint, "list that replica first, and let the system prefer it as leader");
-	identify(c, ret, "'{shard %u}' costs {money %f} a month for what its leader sends; led from "
-	         "{place %u} it would be {money %f}", shard, found.cost_before, cheapest, found.cost_after);
+	identify(c, ret, ID_COSTLY_LEADER, shard, found.cost_before, cheapest, found.cost_after);
 	ret->domains = arena_alloc(&c->diags->arena, sizeof(*ret->domains));
 	ret->domains[ret->ndomains++] = cheapest;
 }

@@ -3,6 +3,7 @@
  */
 #include "analysis/spread.h"
 #include "analysis/survive.h"
+#include "base/messages.h"
 #include "base/prose.h"
 #include "model/guessed_levels.h"
 #include "rules/check_p.h"
@@ -238,7 +239,7 @@ static void report_untested(const struct check *c, const struct untested *u)
 		              c->sv->name, u->level);
 	explain_untested(c, u->level, &w.why);
 	hint_untested(c, u->level, &w);
-	identify(c, &w, "nothing to test at level {level %u}", u->level);
+	identify(c, &w, ID_NOTHING_TO_TEST, u->level);
 	report_text(c, "FL205", u->pos, NULL, &w);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "base/text_encoding.h"
 #include "yaml/blanks.h"
@@ -45,7 +46,7 @@ static bool check_directives(struct load_errors *f, const struct source *s)
 			directives = 0;
 		if (directives > MAX_DIRECTIVES) {
 			load_error(f, YAML_SYNTAX, (struct src_pos){line, 1, 1, s->file},
-			           "more than %d directives", MAX_DIRECTIVES);
+			           MSG_TOO_MANY_DIRECTIVES, MAX_DIRECTIVES);
 			return false;
 		}
 	}
@@ -58,13 +59,11 @@ static void report_bad_byte(struct load_errors *f, const struct source *s, size_
 	struct diag *d;
 
 	if (s->encoding) { /* a byte added by source.c because the rest can't be converted */
-		d = load_error(f, BAD_ENCODING, place_of(s, at), "from here on, the file is not %s",
-		               s->encoding);
+		d = load_error(f, BAD_ENCODING, place_of(s, at), MSG_FILE_ENCODING, s->encoding);
 		load_error_hint(f, d, "was text in another encoding appended? Save the file as UTF-8");
 		return;
 	}
-	d = load_error(f, BAD_ENCODING, place_of(s, at), "byte 0x%02x is not UTF-8",
-	               (unsigned char)s->text[at]);
+	d = load_error(f, BAD_ENCODING, place_of(s, at), MSG_FILE_NOT_UTF8, (unsigned char)s->text[at]);
 	sb_add_conversion(&advice, s->name, s->text, s->len, at);
 	load_error_hint(f, d, "%s", sb_text(&advice));
 }
@@ -86,8 +85,8 @@ bool encoding_check(struct load_errors *f, const struct source *source)
 		}
 		/* NEL, LS and PS are line breaks in YAML but not in editors: line numbers would differ */
 		if (cp < 0xa0 || cp == 0x2028 || cp == 0x2029 || cp == 0xfffe || cp == 0xffff) {
-			struct diag *d = load_error(f, BAD_CHARACTER, place_of(source, at),
-			                            "a file can't contain the character U+%04X", (unsigned)cp);
+			struct diag *d = load_error(f, BAD_CHARACTER, place_of(source, at), MSG_BAD_CHARACTER,
+			                            (unsigned)cp);
 
 			if (!cp)
 				load_error_hint(f, d, "this part may be UTF-16 or binary; save the file as UTF-8");

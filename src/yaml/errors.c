@@ -4,6 +4,7 @@
 #include <stdarg.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "base/strbuf.h"
 #include "base/text.h"
 #include "yaml/codes.h"
@@ -125,8 +126,7 @@ void load_errors_finish(struct load_errors *f)
 	}
 	const struct src_pos start = {.line = 1, .col = 1};
 	if (f->diags->errors == f->errors_before)
-		diag_error(f->diags, load_codes[YAML_SYNTAX].code, start,
-		           "the file can't be loaded, but no reason was found");
+		diag_error(f->diags, load_codes[YAML_SYNTAX].code, start, MSG_NO_REASON);
 }
 
 void load_error_also(struct diag *d, struct src_pos also, const char *message)

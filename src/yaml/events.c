@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "yaml/codes.h"
 #include "yaml/errors.h"
 #include "yaml/mistakes.h"
@@ -40,12 +41,9 @@ static bool check_total(struct events *es, struct src_pos pos)
 	if (budget_allows(b, b->read))
 		return true;
 	if (b->read.nodes > MAX_NODES)
-		load_error(es->errors, TOO_MANY_NODES, pos,
-		           "more than %u nodes after expanding aliases, ranges and rules", MAX_NODES);
+		load_error(es->errors, TOO_MANY_NODES, pos, MSG_TOO_MANY_NODES, MAX_NODES);
 	else
-		load_error(es->errors, TOO_MANY_NODES, pos,
-		           "more than %zu MiB of text by expanding aliases, ranges and rules",
-		           MAX_MORE_BYTES >> 20);
+		load_error(es->errors, TOO_MANY_NODES, pos, MSG_TOO_MUCH_TEXT, MAX_MORE_BYTES >> 20);
 	events_stop(es);
 	return false;
 }
@@ -61,7 +59,7 @@ static bool check_depth(struct events *es, uint32_t depth)
 {
 	if (depth <= MAX_YAML_DEPTH)
 		return true;
-	load_error(es->errors, TOO_DEEP, es->now.pos, "nested more than %d deep", MAX_YAML_DEPTH);
+	load_error(es->errors, TOO_DEEP, es->now.pos, MSG_NESTED_TOO_DEEP, MAX_YAML_DEPTH);
 	events_stop(es);
 	return false;
 }
@@ -71,8 +69,8 @@ static void store_event(struct events *es, uint32_t text)
 	const struct node_event *ev = &es->now;
 
 	if (es->tape.len >= MAX_TAPE) {
-		struct diag *d = load_error(es->errors, TOO_MUCH_KEPT, ev->pos,
-		                            "more than %u values must be buffered", MAX_TAPE);
+		struct diag *d = load_error(es->errors, TOO_MUCH_KEPT, ev->pos, MSG_TOO_MUCH_BUFFERED,
+		                            MAX_TAPE);
 		load_error_hint(es->errors, d, "use fewer anchors, and put 'services' last");
 		events_stop(es);
 		return;
@@ -144,8 +142,7 @@ static void report_unknown_anchor(struct events *es, const char *name)
 	for (str_id id = 1; id < es->latest.len && may_suggest(es->errors, 1); id++)
 		if (es->latest.at[id] != NO_ANCHOR)
 			suggest_offer(&s, str_text(es->anchor_names, id));
-	struct diag *d = load_error(es->errors, UNKNOWN_ANCHOR, es->now.pos,
-	                            "undefined alias: there is no anchor '&%s' before it",
+	struct diag *d = load_error(es->errors, UNKNOWN_ANCHOR, es->now.pos, MSG_UNDEFINED_ALIAS,
 	                            shown_text(es->errors, name));
 	if (s.best)
 		load_error_suggest(es->errors, d, &s);
@@ -167,8 +164,8 @@ static void handle_alias(struct events *es)
 	}
 	const struct anchor *a = &es->anchors.at[number];
 	if (!a->complete) {
-		load_error(es->errors, RECURSIVE_ALIAS, es->now.pos,
-		           "alias '*%s' refers to itself", shown_text(es->errors, name));
+		load_error(es->errors, RECURSIVE_ALIAS, es->now.pos, MSG_RECURSIVE_ALIAS,
+		           shown_text(es->errors, name));
 		events_stop(es);
 		return;
 	}
@@ -221,8 +218,7 @@ static void begin_document(struct events *es)
 {
 	if (!es->documents++)
 		return;
-	load_error(es->errors, SEVERAL_DOCUMENTS, es->now.pos,
-	           "a second YAML document starts here; a file must contain only one");
+	load_error(es->errors, SEVERAL_DOCUMENTS, es->now.pos, MSG_SECOND_DOCUMENT);
 	events_stop(es);
 }
 

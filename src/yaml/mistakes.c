@@ -13,6 +13,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/merge_conflict.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "yaml/blanks.h"
 #include "yaml/codes.h"
@@ -30,8 +31,7 @@ struct diag *report_merge_conflict(struct load_errors *errors, const struct sour
 		return NULL;
 	while (line != marker && (line = source_next_line(source, &at, &len)))
 		pos.line++;
-	struct diag *d = load_error(errors, YAML_SYNTAX, pos,
-	                            "'%.*s' marks a merge conflict that was left in the file",
+	struct diag *d = load_error(errors, YAML_SYNTAX, pos, MSG_MERGE_CONFLICT,
 	                            (int)CONFLICT_MARKER_LENGTH, marker);
 
 	load_error_hint(errors, d, CONFLICT_ADVICE);
@@ -213,7 +213,7 @@ static void syntax_at(struct line_reader *r, struct src_pos pos, const char *hin
 
 struct diag *report_odd_blank(struct load_errors *errors, struct src_pos pos, int32_t cp)
 {
-	struct diag *d = load_error(errors, YAML_SYNTAX, pos, "U+%04X in the indentation", (unsigned)cp);
+	struct diag *d = load_error(errors, YAML_SYNTAX, pos, MSG_BAD_INDENTATION, (unsigned)cp);
 
 	load_error_hint(errors, d, "indent with ordinary spaces: this character only looks like one");
 	return d;
@@ -798,9 +798,7 @@ static void report_mistake(struct load_errors *errors, const struct source *sour
 
 void report_too_long(struct load_errors *errors, struct src_pos pos)
 {
-	struct diag *d = load_error(errors, TOO_LONG, pos,
-	                            "a name, value or comment of more than %zu bytes starts near here",
-	                            MAX_SCALAR_BYTES);
+	struct diag *d = load_error(errors, TOO_LONG, pos, MSG_TOKEN_TOO_LONG, MAX_SCALAR_BYTES);
 	load_error_hint(errors, d, "is a quote or a bracket not closed?");
 }
 

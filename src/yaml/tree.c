@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/intern.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "yaml/codes.h"
 #include "yaml/encoding.h"
 #include "yaml/errors.h"
@@ -40,8 +41,7 @@ struct yaml_tree_builder {
 
 static void fail_large(struct yaml_tree_builder *b)
 {
-	load_error(&b->errors, TOO_MANY_NODES, b->pos,
-	           "more than %u values in one file, counted with aliases expanded", MOST_TREE_NODES);
+	load_error(&b->errors, TOO_MANY_NODES, b->pos, MSG_TOO_MANY_VALUES, MOST_TREE_NODES);
 	b->failed = true;
 }
 
@@ -110,7 +110,7 @@ static void add_alias(struct yaml_tree_builder *b, const struct node_event *ev)
 	struct yaml_node *target = id && id < b->anchors.len ? b->anchors.at[id] : NULL;
 
 	if (!target) {
-		load_error(&b->errors, UNKNOWN_ANCHOR, b->pos, "no complete value before here has the anchor '%s'",
+		load_error(&b->errors, UNKNOWN_ANCHOR, b->pos, MSG_UNKNOWN_ANCHOR,
 		           shown_text(&b->errors, ev->text));
 		b->failed = true;
 		return;
@@ -143,7 +143,7 @@ static void open_node(struct yaml_tree_builder *b, const struct node_event *ev, 
 	struct yaml_node *node = new_node(b, kind);
 
 	if (b->open.len == MOST_TREE_DEPTH) {
-		load_error(&b->errors, TOO_DEEP, b->pos, "nested more than %u deep", MOST_TREE_DEPTH);
+		load_error(&b->errors, TOO_DEEP, b->pos, MSG_TREE_TOO_DEEP, MOST_TREE_DEPTH);
 		b->failed = true;
 		return;
 	}

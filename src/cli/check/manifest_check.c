@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/messages.h"
 #include "base/path.h"
 #include "cli/check/repository_settings_p.h"
 #include "cli/command_p.h"
@@ -225,7 +226,7 @@ static void report_empty_input(const struct manifest_check *m, struct checked_ma
 		is_beside_content |= has_content(&(*other)->source);
 	if (is_beside_content && file->source.len)
 		return;
-	struct diag *d = diag_error(&file->diags, "FL004", (struct src_pos){0}, "the file is empty");
+	struct diag *d = diag_error(&file->diags, "FL004", (struct src_pos){0}, MSG_FILE_EMPTY);
 
 	diag_hint(&file->diags, d, "if a command wrote it, that command may have failed");
 }

@@ -1,6 +1,7 @@
 /* overlay_check - checks what overlays build in place of their files, with `check --kustomize` */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/path.h"
 #include "base/repository.h"
 #include "base/text.h"
@@ -209,7 +210,7 @@ static int report_unbuilt(struct manifest_check *m, const struct kustomization *
 	struct diag *d = diag_add(
 		&f->diags, "FL605", is_refused ? SEVERITY_WARNING : SEVERITY_ERROR,
 		is_refused ? culprit->obstacle_pos : (struct src_pos){.line = 1, .col = 1},
-		is_refused ? "'%s' is not built" : "Kustomize can't build '%s'", folder);
+		is_refused ? MSG_OVERLAY_NOT_BUILT : MSG_OVERLAY_FAILS, folder);
 
 	d->service = folder;
 	add_reason(&m->arena, d, why);

@@ -5,6 +5,7 @@
 
 #include "base/did_you_mean.h"
 #include "base/glob.h"
+#include "base/messages.h"
 #include "base/path.h"
 #include "base/prose.h"
 #include "base/repository.h"
@@ -40,7 +41,7 @@ static int parse_choice(struct settings_file *f, const char *key, const struct s
 		n++;
 	sb_add_list(&choices, words, n, "or");
 	sb_add_quoted(&quoted, said->text, strlen(said->text));
-	d = diag_error(&f->diags, CODE_WORD, said->pos, "%s is %s, not %s", key, sb_text(&choices),
+	d = diag_error(&f->diags, CODE_WORD, said->pos, MSG_SETTING_CHOICE, key, sb_text(&choices),
 	               sb_text(&quoted));
 	sb_add_close(&close, &s);
 	if (s.best)
@@ -60,7 +61,7 @@ static int parse_format(struct settings_file *f)
 		return parse_choice(f, "format", said, findings_format_names);
 	struct diag *d = diag_error(&f->diags, CODE_WORD, said->pos,
 	                            ".faultline.yaml can't set an output file");
-	diag_identity(&f->diags, d, "a repository's settings name no file to write");
+	diag_identity(&f->diags, d, ID_SETTING_WRITES_FILE);
 	diag_hint(&f->diags, d, "use --format FORMAT=FILE on the command line or in FAULTLINE_OPTIONS");
 	return -1;
 }
@@ -76,11 +77,10 @@ static bool is_code(struct settings_file *f, const struct scalar *code)
 		struct diag *d = diag_error(&f->diags, CODE_WORD, code->pos, "%s", sb_text(&why));
 
 		if (!strncmp(sb_text(&why), now, strlen(now)))
-			diag_identity(&f->diags, d, "there is no code %s", sb_text(&why) + strlen(now));
+			diag_identity(&f->diags, d, ID_UNKNOWN_CODE, sb_text(&why) + strlen(now));
 	} else if (fixed) {
 		diag_hint(
-			&f->diags,
-			diag_error(&f->diags, CODE_WORD, code->pos, "%s is always an error", code->text),
+			&f->diags, diag_error(&f->diags, CODE_WORD, code->pos, MSG_ALWAYS_AN_ERROR, code->text),
 			"it is a file error, and the file is not checked any further; use 'exclude' to skip files");
 	}
 	return known && !fixed;
@@ -90,8 +90,7 @@ static bool is_code(struct settings_file *f, const struct scalar *code)
 static void check_pattern(struct settings_file *f, const struct scalar *glob)
 {
 	if (glob->text && *glob->text == '!')
-		diag_hint(&f->diags,
-		          diag_error(&f->diags, CODE_WORD, glob->pos, "patterns can't begin with '!'"),
+		diag_hint(&f->diags, diag_error(&f->diags, CODE_WORD, glob->pos, MSG_NEGATED_PATTERN),
 		          "use patterns that don't match the exceptions");
 }
 

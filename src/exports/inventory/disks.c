@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/amount.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
@@ -14,9 +15,6 @@
 #define MOST_BYTES 1e18 /* a placement file can't have more */
 
 /* ---- sizes in exports ---- */
-
-static const char unreadable[] =
-	"[size|sizes] of [a disk|disks] can't be read, and [is|are] skipped";
 
 /* Returns the number of bytes in a unit such as "TiB", "tb" or "M", or 0. */
 static double bytes_in_unit(struct slice unit, bool binary)
@@ -55,7 +53,7 @@ static double parse_disk_size(struct slice text, bool binary)
 static double checked_size(struct reader *r, struct slice text, double size)
 {
 	if (size < 0 && text.len && !slice_is(text, "-") && !slice_is_like(text, "null"))
-		count_note(r, text, NOTE_SKIPPED, unreadable);
+		count_note(r, text, NOTE_SKIPPED, MSG_DISK_SIZE_UNREADABLE);
 	return size;
 }
 
@@ -78,7 +76,7 @@ double disk_use(struct reader *r, double capacity, double available, struct slic
 		return AMOUNT_NONE;
 	if (available <= capacity)
 		return capacity - available;
-	count_note(r, where, NOTE_SKIPPED, unreadable);
+	count_note(r, where, NOTE_SKIPPED, MSG_DISK_SIZE_UNREADABLE);
 	return AMOUNT_NONE;
 }
 
@@ -90,7 +88,7 @@ bool disk_adds_up(struct reader *r, double capacity, double used, double availab
 	/* sizes can be rounded to two digits, and broken exports use more than there is */
 	if (!known || used > capacity || fabs(capacity - used - available) <= capacity / 8)
 		return true;
-	count_note(r, where, NOTE_SKIPPED, unreadable);
+	count_note(r, where, NOTE_SKIPPED, MSG_DISK_SIZE_UNREADABLE);
 	return false;
 }
 

@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 
@@ -36,7 +37,7 @@ static void doubt_disputed_states(struct inventory *inv)
 {
 	static const struct doubt_form disputed = {
 		.id = "disputed", .reading = READING_STATE, .starts_down = true,
-		.text = "the outputs disagree about whether {machines} [is|are] up",
+		.text = MSG_STATE_DISPUTED,
 		.fix = "export the cluster again, and use only the new outputs",
 	};
 

@@ -11,6 +11,7 @@
 
 #include "base/amount.h"
 #include "base/intern.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "exports/column_names_p.h"
 #include "exports/inventory/inventory_p.h"
@@ -56,8 +57,7 @@ const char *make_valid_name(struct inventory *inv, const char *name, struct src_
 
 	if (is_valid_name(name))
 		return name;
-	count_note_at(inv, pos, NOTE_GUESSED,
-	              "[name has|names have] characters that are not allowed in names, and are replaced");
+	count_note_at(inv, pos, NOTE_GUESSED, MSG_NAMES_REPLACED);
 	for (size_t at = 0, n; at < len; at += n) {
 		n = utf8_next(name + at, len - at, &cp);
 		char other = begins_range(name + at) ? '[' : name[at] == '/' ? ':' :
@@ -466,7 +466,7 @@ bool build_domains(struct inventory *inv)
 	struct domain_placing p = {.inv = inv, .nlevels = inv->levels.len - 1};
 
 	if (inv->levels.len > MAX_LEVELS) {
-		diag_error(inv->diags, "FL091", ((struct src_pos){0}), "more than %d levels", MAX_LEVELS);
+		diag_error(inv->diags, "FL091", ((struct src_pos){0}), MSG_TOO_MANY_LEVELS, MAX_LEVELS);
 		return false;
 	}
 	p.hosts_last = p.nlevels && !strcmp(inv->levels.at[p.nlevels - 1].name, "host");
@@ -484,6 +484,6 @@ bool build_domains(struct inventory *inv)
 	set_references(inv);
 	free_all(p.paths, p.common_values, p.order.at);
 	if (inv->domains.len > MAX_DOMAINS)
-		diag_error(inv->diags, "FL091", ((struct src_pos){0}), "more than %u domains", MAX_DOMAINS);
+		diag_error(inv->diags, "FL091", ((struct src_pos){0}), MSG_TOO_MANY_DOMAINS, MAX_DOMAINS);
 	return inv->domains.len <= MAX_DOMAINS;
 }

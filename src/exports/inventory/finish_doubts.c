@@ -4,7 +4,7 @@
 
 #include "base/path.h"
 #include "base/prose.h"
-#include "base/reworded.h"
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 
@@ -224,7 +224,7 @@ static struct diag *report_doubt_text(struct inventory *inv, const struct found_
                                 const char *code, const char *message)
 {
 	const char *now = filled_text(inv, d, message),
-	           *released = filled_text(inv, d, released_wording(message));
+			   *released = filled_text(inv, d, message_identity(message));
 	enum severity severity = !strcmp(code, NOTE_INCOMPLETE) ? SEVERITY_WARNING : SEVERITY_NOTE;
 	struct diag *finding = diag_add(inv->diags, code, severity, d->pos, "%s", now);
 

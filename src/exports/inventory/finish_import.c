@@ -2,7 +2,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "base/reworded.h"
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/stops.h"
@@ -47,7 +47,7 @@ static void add_lost_replicas(struct inventory *inv)
 	static const struct doubt_form lost_shard = {
 		.id = "lost", .reading = READING_NONE, .code = NOTE_GUESSED,
 		.text = "[shard has|shards have] no replica left, and no export says where the last one was",
-		.message = "[shard has|shards have] no replica left, and [is|are] imported as down",
+		.message = MSG_NO_REPLICA_LEFT,
 	};
 	const struct kind *kind = NULL;
 	uint32_t machine = NOTHING; /* of this kind */
@@ -193,10 +193,10 @@ static void report_lagging_replicas(struct inventory *inv, size_t lagging)
 		"%zu of %zu replicas were up but not in sync, and %s", lagging, inv->replicas.len,
 		inv->options.as_of_now ? "are imported as learners" :
 		inv->options.in_memory ? "count as stopped" : "are stopped in scenario 'as-found'");
-	diag_identity(inv->diags, d, "%zu of %zu copies were alive and not in sync: %s", lagging,
-	              inv->replicas.len, inv->options.as_of_now ? "taken as learners" :
-	              alone ? "judged as if they were" :
-	              "judged as if they were; with --as-of-now they are learners");
+	diag_identity(inv->diags, d, ID_COPIES_NOT_IN_SYNC, lagging, inv->replicas.len,
+	              inv->options.as_of_now ? "taken as learners" :
+	              alone                  ? "judged as if they were" :
+	                      "judged as if they were; with --as-of-now they are learners");
 }
 
 /* Adds the note "orders-0 and 2 more served nothing". */
@@ -211,9 +211,7 @@ static void report_unavailable_shards(struct inventory *inv, const struct found_
 	if (n > 1)
 		sb_addf(&names, " and %zu more", n - 1);
 	diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, position_of_shard(inv, first),
-	         "%s served nothing when the export was made, although enough replicas were up; "
-	         "scenario 'as-found' stops %s",
-	         sb_text(&names), n == 1 ? "it" : "them");
+	         MSG_SERVED_NOTHING, sb_text(&names), n == 1 ? "it" : "them");
 }
 
 static void report_outages(struct inventory *inv)
@@ -325,8 +323,7 @@ static void report_no_machines(struct inventory *inv)
 		missing = without ? without : missing;
 	}
 	if (missing)
-		d = diag_error(inv->diags, NOTE_INCOMPLETE, o->pos,
-		               "there are no machines in this: also import the output of '%s'", missing);
+		d = diag_error(inv->diags, NOTE_INCOMPLETE, o->pos, MSG_NO_MACHINES, missing);
 	else
 		d = diag_error(inv->diags, NOTE_INCOMPLETE, o ? o->pos : (struct src_pos){0},
 		               "there are no machines in this%s",
@@ -470,9 +467,7 @@ static void find_needed_store(struct inventory *inv, const struct needed_store *
 	if (mode)
 		add_needs(inv, store->kind, found, mode);
 	else /* the loader raises the doubt, from what the system assumes */
-		diag_add(inv->diags, NOTE_SKIPPED, SEVERITY_NOTE, store->pos,
-		         "the consensus store that elects the leader is missing: import it and add "
-		         "'needs: {etcd: read-only}'");
+		diag_add(inv->diags, NOTE_SKIPPED, SEVERITY_NOTE, store->pos, MSG_CONSENSUS_STORE_MISSING);
 }
 
 /* ---- notes ---- */
@@ -500,9 +495,7 @@ static void report_machines_down(struct inventory *inv)
 	                          "%s %s down when the export was made; scenario 'as-found' starts with "
 	                          "%s down", sb_text(&names), n == 1 ? "was" : "were",
 	                          n == 1 ? "it" : "them");
-	diag_identity(inv->diags, d,
-	              "down when this was printed, and killed in the scenario 'as-found': %s",
-	              sb_text(&names));
+	diag_identity(inv->diags, d, ID_DOWN_AS_FOUND, sb_text(&names));
 }
 
 static void report_all_notes(struct inventory *inv)

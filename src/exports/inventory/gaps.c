@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kind_texts_p.h"
 #include "exports/reader_p.h"
@@ -22,7 +23,7 @@ void inv_check_count(struct reader *r, struct slice where, const char *what, uin
                      uint64_t listed)
 {
 	static const struct doubt_form short_list = {
-		.id = "count", .reading = READING_MORE, .text = "{file} lists only {detail}",
+		.id = "count", .reading = READING_MORE, .text = MSG_EXPORT_FILTERED,
 		.fix = "export the whole list again",
 	};
 
@@ -80,7 +81,7 @@ static void doubt_missing_pages(struct inventory *inv)
 void inv_lacks_field(struct reader *r, struct slice where, struct slice name)
 {
 	static const struct doubt_form no_field = {
-		.id = "field", .reading = READING_MORE, .text = "{file} lacks the field '{detail}'",
+		.id = "field", .reading = READING_MORE, .text = MSG_EXPORT_LACKS_FIELD,
 		.fix = "export it again with all fields",
 	};
 	struct found_doubt *d = inv_doubt(r, where, &no_field);
@@ -197,7 +198,7 @@ static void doubt_failed_commands(struct inventory *inv)
 {
 	ARRAY_EACH(failed, inv->options.failed, inv->options.nfailed) {
 		const struct doubt_form form = {
-			.id = "failed", .reading = READING_MORE, .text = "'{detail}' failed, so the outputs can be incomplete",
+			.id = "failed", .reading = READING_MORE, .text = MSG_COMMAND_FAILED,
 		};
 
 		add_doubt(inv, (struct found_doubt){
@@ -245,7 +246,7 @@ static void doubt_member_of_one_list(struct inventory *inv, const struct read_ou
 	static const struct doubt_form one_list = {
 		.id = "lists", .reading = READING_MORE, .text = "{file} has [a member|members] that the output of '{detail}' lacks",
 		.fix = "export both again",
-		.message = "[member is|members are] missing in the output of '{detail}'",
+		.message = MSG_MEMBERS_MISSING,
 	};
 	const struct found_machine *m = &inv->machines.at[machine];
 
@@ -288,7 +289,7 @@ static void doubt_idle_members(struct inventory *inv, const struct read_output *
 {
 	static const struct doubt_form idle = {
 		.id = "idle", .reading = READING_MORE,
-		.text = "{detail} is up, but no output has it in a shard or a quorum",
+		.text = MSG_MEMBER_UNUSED,
 		.fix = "export the cluster again",
 	};
 
@@ -335,7 +336,7 @@ void doubt_gaps(struct inventory *inv)
 {
 	static const struct doubt_form no_row = {
 		.id = "rows", .reading = READING_MORE, .text = "no row of {file} could be read",
-		.message = "no row of this output could be read",
+		.message = MSG_NO_ROW_READABLE,
 	};
 	/* without shards, there is nothing to ask about; a placement file selects what it needs */
 	bool is_whole_cluster = inv->shards.len > 1 && !inv->options.in_file;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/amount.h"
+#include "base/messages.h"
 #include "base/sort.h"
 #include "base/text.h"
 #include "exports/column_names_p.h"
@@ -74,13 +75,13 @@ static bool is_long_key(struct slice s)
 const char *inv_copy_text(struct reader *r, struct slice s)
 {
 	if (s.len > MAX_TEXT_BYTES) {
-		report_error(r, s, "a name or a value of more than %zu bytes", MAX_TEXT_BYTES);
+		report_error(r, s, MSG_VALUE_TOO_MANY_BYTES, MAX_TEXT_BYTES);
 		s.len = 0;
 	} else if (s.len && memchr(s.at, '\0', s.len)) {
-		report_error(r, s, "a name or a value with a NUL in it");
+		report_error(r, s, MSG_VALUE_HAS_NUL);
 		s.len = 0;
 	} else if (is_long_key(s)) {
-		report_error(r, s, "a name or a value of more than %u characters", MAX_KEY);
+		report_error(r, s, MSG_VALUE_TOO_MANY_CHARACTERS, MAX_KEY);
 		s.len = 0;
 	}
 	return arena_strndup(&r->inv->arena, s.len ? s.at : "", s.len);
@@ -123,7 +124,7 @@ void report_empty(struct inventory *inv, struct src_pos pos, bool failed)
 {
 	struct diag *d = diag_error(inv->diags, "FL090", pos, "this export is empty");
 
-	diag_identity(inv->diags, d, "this is none of the exports that can be read");
+	diag_identity(inv->diags, d, ID_NOT_AN_EXPORT);
 	diag_hint(inv->diags, d, "%s",
 	          failed ? "the command that wrote it may have failed: run it again, and read its messages" :
 	                   "the command found nothing: check its arguments, or omit this file");
@@ -161,7 +162,7 @@ static uint32_t add_machine(struct reader *r, const char *name, struct slice whe
 	const char *word = kind_text(r, "machine");
 
 	if (inv->machines.len == MAX_DOMAINS)
-		report_error(r, where, "more than %u machines", MAX_DOMAINS);
+		report_error(r, where, MSG_TOO_MANY_MACHINES, MAX_DOMAINS);
 	vec_push(&inv->machines, (struct found_machine){
 		.name = name, .word = word ? word : "node", .labels = NOTHING, .shared_links = NOTHING,
 		.domain = NOTHING, .outer_host = NOTHING, .pos = locate_text(&r->locator, where),
@@ -387,8 +388,7 @@ uint32_t inv_tag_level(struct reader *r, struct slice name)
 
 void note_location_override(struct inventory *inv, struct src_pos pos)
 {
-	count_note_at(inv, pos, NOTE_GUESSED,
-	              "[machine has another location|machines have other locations] in [its|their] own [export|exports] than with --topology, which [is|are] used");
+	count_note_at(inv, pos, NOTE_GUESSED, MSG_LOCATION_OVERRIDDEN);
 }
 
 /*
@@ -406,9 +406,7 @@ static bool is_label_replaced(struct reader *r, const struct found_label *label,
 		note_location_override(r->inv, locate_text(&r->locator, value));
 		return r->topology;
 	}
-	count_note(r, value, NOTE_GUESSED, same ?
-	           "[machine has|machines have] two locations in one export; the last one is used" :
-	           "[machine has|machines have] different locations in two exports; --topology FILE decides");
+	count_note(r, value, NOTE_GUESSED, same ? MSG_TWO_LOCATIONS : MSG_LOCATIONS_DIFFER);
 	bool is_table = has_own_tables(r->kind);
 	if (is_table != has_own_tables(r->inv->work->sources.at[label->source].kind))
 		return !is_table;

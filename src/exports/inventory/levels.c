@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/intern.h"
+#include "base/messages.h"
 #include "base/prose.h"
 #include "exports/column_names_p.h"
 #include "exports/inventory/inventory_p.h"
@@ -95,9 +96,8 @@ static void detect_cloud_zones(struct inventory *inv)
 		inv->levels.at[zone].name = name;
 		zone = rack;
 		if (!inv->options.without_options)
-			count_note_at(inv, (struct src_pos){0}, NOTE_GUESSED, inv->options.in_file ?
-			              "racks have the names of cloud zones, and are imported as zones; 'levels: {rack: rack}' keeps racks" :
-			              "racks have the names of cloud zones, and are imported as zones; '--level rack=rack' keeps racks");
+			count_note_at(inv, (struct src_pos){0}, NOTE_GUESSED,
+			              inv->options.in_file ? MSG_RACKS_ARE_ZONES_IN_FILE : MSG_RACKS_ARE_ZONES);
 	}
 	if (!inv->levels.at[zone].set_by_user && !is_used(inv, region, false) &&
 	    is_used(inv, zone, true) && !has_regions(inv, zone)) {
@@ -598,7 +598,7 @@ static void report_missing_names(struct locating *l)
 	struct diag *d = diag_error(inv->diags, "FL093", first->pos,
 	                            "no export has the location of %s, which %s replicas",
 	                            sb_text(&list), n == 1 ? "has" : "have");
-	diag_identity(inv->diags, d, "no location of %s", names.at[0]);
+	diag_identity(inv->diags, d, ID_NO_LOCATION, names.at[0]);
 	if (first->ambiguous_name)
 		sb_addf(&hint, "'%s' is the name of several machines; ", first->ambiguous_name);
 	bool is_node = first->outer_host != NOTHING || (first->flags & FOUND_CAN_HOST);
@@ -628,8 +628,7 @@ static void report_no_locations(const struct inventory *inv)
 	                          "no export has locations, so all %s %s; %s",
 	                          inv->levels.len > 1 ? "hosts" : "machines", consequence,
 	                          sb_text(&advice));
-	diag_identity(inv->diags, d, "no export has locations, so all machines %s; %s", consequence,
-	              sb_text(&advice));
+	diag_identity(inv->diags, d, ID_NO_LOCATIONS, consequence, sb_text(&advice));
 }
 
 /* ---- machines in 'unknown' ---- */
@@ -654,8 +653,7 @@ static void report_partial_locations(const struct inventory *inv)
 	                          inv->options.in_file         ? "" :
 	                          inv->options.without_options ? "; add an export or a table that has it" :
 	                                                         "; --topology FILE adds it");
-	diag_identity(inv->diags, d, "it is not said in full where %s %s: put under 'unknown'%s",
-	              sb_text(&names), is_or_are(n),
+	diag_identity(inv->diags, d, ID_PARTIAL_LOCATION, sb_text(&names), is_or_are(n),
 	              inv->options.in_file ? "" : "; --topology FILE says where machines are");
 }
 

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/lines_p.h"
@@ -528,10 +529,9 @@ static void report_missing(struct inventory *inv)
 		sb_addf(&names, " and %zu more", n - MAX_NAMED);
 	inv->missing = n;
 	if (n)
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, (struct src_pos){0},
-		         "%s %s in earlier outputs of this cluster, and %s as down; if %s removed on "
-		         "purpose, use --forget", sb_text(&names), n == 1 ? "was" : "were",
-		         n == 1 ? "counts" : "count", n == 1 ? "it was" : "they were");
+		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, (struct src_pos){0}, MSG_MEMBERS_VANISHED,
+		         sb_text(&names), n == 1 ? "was" : "were", n == 1 ? "counts" : "count",
+		         n == 1 ? "it was" : "they were");
 }
 
 /* ---- servers that don't answer ---- */
@@ -649,7 +649,7 @@ static void doubt_unknown_server(struct inventory *inv, const char *server, cons
                                  struct src_pos pos)
 {
 	static const struct doubt_form stranger = {
-		.id = "server", .reading = READING_MORE, .text = "{detail}, and no member has this address",
+		.id = "server", .reading = READING_MORE, .text = MSG_ADDRESS_OF_NOBODY,
 		.fix = "ask each server at the address that the cluster has for it",
 	};
 	const char *detail = arena_printf(&inv->arena, "'%s' %s", server, why);
@@ -673,11 +673,11 @@ static void mark_silent_member(struct inventory *inv, const char *server, const 
 
 	if (found.len || add_silent_member(inv, arena_strndup(&inv->arena, host.at, host.len),
 	                                   is_comparable ? "drops" : "asked"))
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, "'%s' %s, and counts as down",
-		         server, why);
+		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, MSG_ABSENT_COUNTS_AS_DOWN, server,
+		         why);
 	else if (is_comparable) /* the outputs show all members that are down */
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, "'%s' %s, and is no member that is up",
-		         server, why);
+		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, MSG_ABSENT_IS_NO_MEMBER, server,
+		         why);
 	else
 		doubt_unknown_server(inv, server, why, pos);
 }

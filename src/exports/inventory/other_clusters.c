@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 
@@ -16,8 +17,7 @@
 static void report_other_cluster(struct inventory *inv, struct src_pos first, struct src_pos second,
                                  const char *sign)
 {
-	struct diag *d =
-		diag_error(inv->diags, "FL095", second, "these are outputs of different clusters: %s", sign);
+	struct diag *d = diag_error(inv->diags, "FL095", second, MSG_DIFFERENT_CLUSTERS, sign);
 
 	d->also = first;
 	d->also_message = "the other cluster";

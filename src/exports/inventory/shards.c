@@ -7,6 +7,7 @@
 
 #include "base/glob.h"
 #include "base/intern.h"
+#include "base/messages.h"
 #include "base/path.h"
 #include "base/sort.h"
 #include "exports/inventory/inventory_p.h"
@@ -38,10 +39,7 @@ static bool has_repeated_outputs(const struct inventory *inv)
 void report_repeated(struct inventory *inv, struct src_pos first, struct src_pos second,
                      const char *name, const char *difference)
 {
-	struct diag *d = diag_error(
-		inv->diags, "FL095", second,
-		"the output of the same command is in here twice, from different times: '%s' %s", name,
-		difference);
+	struct diag *d = diag_error(inv->diags, "FL095", second, MSG_OUTPUT_TWICE, name, difference);
 
 	d->also = first;
 	d->also_message = "the earlier output";
@@ -111,7 +109,7 @@ static void doubt_different_times(struct inventory *inv, uint16_t first, uint16_
 {
 	static const struct doubt_form times = {
 		.id = "times", .reading = READING_MORE,
-		.text = "{file} and {detail} are from different times",
+		.text = MSG_DIFFERENT_TIMES,
 		.fix = "use only the newer one",
 	};
 	const struct read_output *a = &inv->work->sources.at[first < second ? first : second],
@@ -270,7 +268,7 @@ static void doubt_skipped_shard(struct inventory *inv, const struct found_shard 
 {
 	static const struct doubt_form no_voter = {
 		.id = "voters", .reading = READING_MORE,
-		.text = "[shard has|shards have] no voting replica, and [is|are] skipped",
+		.text = MSG_SHARD_WITHOUT_VOTER_SKIPPED,
 		.fix = "export the shards again, with their replicas",
 	};
 	struct found_doubt *d = add_doubt(inv, (struct found_doubt){
@@ -306,9 +304,9 @@ static bool is_too_large(struct inventory *inv, const struct found_shard *g, uin
 	if (replicas <= MAX_REPLICAS)
 		return false;
 	struct diag *d = diag_error(inv->diags, "FL091", position_of_shard(inv, g),
-	                            "shard '%s' has more than %u replicas", g->name, MAX_REPLICAS);
+	                            MSG_TOO_MANY_REPLICAS, g->name, MAX_REPLICAS);
 
-	diag_identity(inv->diags, d, "the group '%s' has more than %u copies", g->name, MAX_REPLICAS);
+	diag_identity(inv->diags, d, ID_TOO_MANY_COPIES, g->name, MAX_REPLICAS);
 	return true;
 }
 
@@ -436,8 +434,7 @@ static void report_conflict(struct inventory *inv, const struct found_shard *g,
 		diag_error(inv->diags, "FL095", position_of_shard(inv, g),
 	               "shard '%s' is on other machines here than in another export or line", g->name);
 
-	diag_identity(inv->diags, d, "the group '%s' stands here on other machines than before",
-	              g->name);
+	diag_identity(inv->diags, d, ID_SHARD_MOVED, g->name);
 	d->also = position_of_shard(inv, first);
 	d->also_message = "first named here";
 	if (are_repeated(inv, g->source, first->source))

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/intern.h"
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/natural_order_p.h"
@@ -77,8 +78,7 @@ static void add_shared_members(struct inventory *inv)
 			feeds += inv->work->shared_links.at[t].feeds;
 		bool twice = feeds > 1;
 		if (twice)
-			count_note_at(inv, m->pos, NOTE_SKIPPED,
-			              "[machine has|machines have] power from several panels; their simultaneous failure is not imported");
+			count_note_at(inv, m->pos, NOTE_SKIPPED, MSG_SEVERAL_POWER_PANELS);
 		for (uint32_t t = m->shared_links; t != NOTHING; t = inv->work->shared_links.at[t].next)
 			if (!twice || !inv->work->shared_links.at[t].feeds)
 				vec_push(&inv->shared.at[inv->work->shared_links.at[t].shared].members,

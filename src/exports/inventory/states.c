@@ -6,19 +6,20 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 
 static const struct doubt_form unknown_word = {
 	.id = "state-word", .reading = READING_STATE,
-	.text = "{machines} [has|have] the unknown state '{detail}' in {file}",
+	.text = MSG_UNKNOWN_STATE,
 }, no_word = {
-	.id = "no-state", .reading = READING_STATE, .text = "{machines} [has|have] no state in {file}",
+	.id = "no-state", .reading = READING_STATE, .text = MSG_NO_STATE_IN_EXPORT,
 }, not_listed = {
-	.id = "unlisted", .reading = READING_STATE, .text = "no output has the [state|states] of {machines}",
+	.id = "unlisted", .reading = READING_STATE, .text = MSG_NO_STATE_ANYWHERE,
 }, unseen = {
 	.id = "unseen", .reading = READING_STATE,
-	.text = "the outputs count [a member|members] that they don't list: {machines}",
+	.text = MSG_UNLISTED_MEMBERS,
 	.fix = "add an output that lists all members",
 };
 const struct doubt_form states_not_shown = {
@@ -246,9 +247,7 @@ void inventory_report_unknown_states(const struct inventory *inv,
 			continue;
 		/* a placement file can be meant for the healthy state only */
 		diag_add(diags, NOTE_INCOMPLETE, inv->options.in_file ? SEVERITY_NOTE : SEVERITY_WARNING,
-		         o->pos,
-		         "machines of %s that were down can count as up; this shows their states: %s",
-		         title_of_kind(o->kind, o->relative), states);
+		         o->pos, MSG_STATES_MISSING, title_of_kind(o->kind, o->relative), states);
 		reported = o->kind;
 	}
 }

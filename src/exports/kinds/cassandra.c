@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/sort.h"
 #include "base/strbuf.h"
 #include "exports/inventory/inventory_p.h"
@@ -44,11 +45,8 @@ static struct cassandra *cassandra_data(struct reader *r)
 
 static void note_consistency(struct reader *r)
 {
-	static const char level[] =
-		"clients choose the consistency level: LOCAL_QUORUM is assumed; 'read_consistency' and 'write_consistency' set others";
-
-	withdraw_note(r, level);
-	count_note(r, r->text, NOTE_GUESSED, level);
+	withdraw_note(r, MSG_CASSANDRA_CONSISTENCY_ASSUMED);
+	count_note(r, r->text, NOTE_GUESSED, MSG_CASSANDRA_CONSISTENCY_ASSUMED);
 }
 
 static bool is_token(struct slice s)
@@ -139,8 +137,7 @@ static bool read_replication(struct reader *r, const struct cassandra *c, struct
 		bool total = slice_is(name, "replication_factor");
 		uint32_t dc = total ? (uint32_t)c->dcs.len : find_dc(c, name);
 		if (dc == c->dcs.len && !total)
-			count_note(r, name, NOTE_SKIPPED,
-			           "[datacenter|datacenters] of [a keyspace has|keyspaces have] no node in the ring, so [its|their] replicas are skipped");
+			count_note(r, name, NOTE_SKIPPED, MSG_CASSANDRA_DATACENTER_MISSING);
 		else
 			ret[dc].left = number;
 	}
@@ -195,8 +192,7 @@ static void add_keyspace_replicas(struct reader *r, const struct cassandra *c,
 	uint64_t steps = 0;
 
 	if (!read_replication(r, c, k->replication, replicas)) {
-		count_note(r, k->name, NOTE_SKIPPED,
-		           "[keyspace is|keyspaces are] skipped: [its|their] replicas follow neither NetworkTopologyStrategy nor SimpleStrategy");
+		count_note(r, k->name, NOTE_SKIPPED, MSG_CASSANDRA_STRATEGY_SKIPPED);
 		return;
 	}
 	uint32_t service = inv_service(r, k->name, k->name);
@@ -205,30 +201,25 @@ static void add_keyspace_replicas(struct reader *r, const struct cassandra *c,
 		add_range_replicas(r, c, i, inv_add_shard(r, service, before, before), replicas, &steps);
 	}
 	if (steps >= MOST_STEPS)
-		report_error(r, k->name, "the ring is too large to find the copies of '%.*s' in it",
-		             SLICE_ARGS(k->name));
+		report_error(r, k->name, MSG_CASSANDRA_RING_TOO_LARGE, SLICE_ARGS(k->name));
 }
 
 /* Call it after each file. Adds the replicas of keyspaces once keyspaces and tokens are known. */
 static void add_replicas(struct reader *r)
 {
-	static const char alone[] =
-		"the ring has no replicas: add \"cqlsh -e 'SELECT keyspace_name, replication FROM system_schema.keyspaces'\"";
-	static const char no_ring[] =
-		"keyspaces don't show which nodes have their data: add 'nodetool ring'";
 	struct cassandra *c = cassandra_data(r);
 
-	withdraw_note(r, alone);
-	withdraw_note(r, no_ring);
+	withdraw_note(r, MSG_CASSANDRA_RING_WITHOUT_KEYSPACES);
+	withdraw_note(r, MSG_CASSANDRA_KEYSPACES_WITHOUT_RING);
 	if (c->tokens.len && !c->keyspaces.len)
-		count_note(r, r->text, NOTE_SKIPPED, alone);
+		count_note(r, r->text, NOTE_SKIPPED, MSG_CASSANDRA_RING_WITHOUT_KEYSPACES);
 	if (c->keyspaces.len && !c->tokens.len)
-		count_note(r, r->text, NOTE_SKIPPED, no_ring);
+		count_note(r, r->text, NOTE_SKIPPED, MSG_CASSANDRA_KEYSPACES_WITHOUT_RING);
 	if (!c->tokens.len || !c->keyspaces.len || r->topology)
 		return;
 	build_ring(c);
 	if (c->dcs.len > MOST_DCS)
-		report_error(r, r->text, "more than %u datacenters", MOST_DCS);
+		report_error(r, r->text, MSG_CASSANDRA_TOO_MANY_DATACENTERS, MOST_DCS);
 	for (size_t i = c->keyspaces.len; i-- > 0 && c->dcs.len <= MOST_DCS;) {
 		if (!c->keyspaces.at[i].has_replicas)
 			add_keyspace_replicas(r, c, &c->keyspaces.at[i]);
@@ -244,8 +235,7 @@ static void add_keyspace(struct reader *r, struct slice name, struct slice repli
 	struct cassandra *c = cassandra_data(r);
 
 	if (slice_begins(name, "system") || slice_begins(name, "dse_"))
-		count_note(r, name, NOTE_SKIPPED,
-		           "[keyspace belongs|keyspaces belong] to Cassandra itself: skipped");
+		count_note(r, name, NOTE_SKIPPED, MSG_CASSANDRA_SYSTEM_KEYSPACE);
 	else
 		vec_push(&c->keyspaces, (struct cassandra_keyspace){name, replication, false});
 }
@@ -289,8 +279,7 @@ static void cassandra_read_schema(struct reader *r)
 		const char *open = slice_find(rest, "{"), *close = slice_find(rest, "}"),
 		           *last = slice_find(rest, ";");
 		if (!open || !close || close < open || (last && last < close)) {
-			report_error(r, slice_between(at, rest.at),
-			             "a keyspace must have 'replication = {...}'");
+			report_error(r, slice_between(at, rest.at), MSG_CASSANDRA_NO_REPLICATION);
 			return;
 		}
 		if (slice_begins(rest, guard))
@@ -336,14 +325,12 @@ static void set_location(struct reader *r, uint32_t node, struct slice dc, struc
 /* Call it after each file. Notes that all racks have Cassandra's default names. */
 static void note_racks(struct reader *r)
 {
-	static const char usual[] =
-		"all racks have Cassandra's default name, so the nodes could be in several real ones";
 	const struct cassandra *known = cassandra_data(r);
 
 	if (known->usual_racks && !known->other_racks)
-		count_note(r, r->text, NOTE_GUESSED, usual);
+		count_note(r, r->text, NOTE_GUESSED, MSG_CASSANDRA_DEFAULT_RACKS);
 	else
-		withdraw_note(r, usual);
+		withdraw_note(r, MSG_CASSANDRA_DEFAULT_RACKS);
 }
 
 /*
@@ -356,7 +343,7 @@ static void set_node_state(struct reader *r, uint32_t node, char status, char st
 	static const struct doubt_form no_gossip = {
 		.id = "gossip", .reading = READING_STATE, .code = NOTE_GUESSED,
 		.text = "{machines} [has|have] the status '?' in {file}",
-		.message = "[node has|nodes have] the status '?', neither up nor down: [it counts|they count] as up",
+		.message = MSG_CASSANDRA_UNKNOWN_STATUS,
 	};
 
 	inv_set_flags(r, node, FOUND_IN_LIST);
@@ -414,7 +401,7 @@ static const struct table_form cassandra_status_table = {
 static void read_status_table(struct reader *r, struct slice dc)
 {
 	if (!slice_find(r->text, "Rack")) {
-		report_error(r, r->text, "the column 'Rack' is missing");
+		report_error(r, r->text, MSG_CASSANDRA_NO_RACK_COLUMN);
 		return;
 	}
 	struct text_table t = text_table_open(r, &cassandra_status_table);
@@ -450,7 +437,7 @@ static void add_ring_row(struct reader *r, struct slice dc, const slice_list *ro
 		status = *statuses[i];
 	}
 	if (!rack.len) {
-		report_error(r, address, "a node must have an address, a rack, a status and a state");
+		report_error(r, address, MSG_CASSANDRA_BAD_NODE);
 		return;
 	}
 	uint32_t node = cassandra_node(r, address, address);
@@ -491,8 +478,7 @@ static void read_ring_table(struct reader *r, struct slice dc)
 		for (rest = lines.now; slice_word(&rest, &word);) {
 			bool token = is_token(word), alone = token && !row.len;
 			if (headed && rows && alone)
-				report_error(r, word,
-				             "the row above was wrapped inside its token: write the output to a file");
+				report_error(r, word, MSG_CASSANDRA_WRAPPED_TOKEN);
 			if (!headed || alone) {
 				headed |= slice_is(word, "Token");
 				continue;
@@ -500,7 +486,7 @@ static void read_ring_table(struct reader *r, struct slice dc)
 			rows = true;
 			/* a rack can be called "Normal", but the state of the next row comes much later */
 			if (is_ring_state(word) && state && row.len > state + 5) {
-				report_error(r, row.at[0], "a row must end with its token");
+				report_error(r, row.at[0], MSG_CASSANDRA_NO_TOKEN);
 				return;
 			}
 			if (is_ring_state(word))
@@ -514,9 +500,9 @@ static void read_ring_table(struct reader *r, struct slice dc)
 		}
 	}
 	if (!headed)
-		report_error(r, r->text, "the column 'Token' is missing");
+		report_error(r, r->text, MSG_CASSANDRA_NO_TOKEN_COLUMN);
 	else if (state)
-		report_truncated(r, row.at[0], "the last row is incomplete");
+		report_truncated(r, row.at[0], MSG_CASSANDRA_LAST_ROW_CUT);
 }
 
 /* ---- tables of datacenters ---- */
@@ -593,8 +579,7 @@ static void add_token_range(struct ranges *range)
 		struct slice address = range->addresses.at[i];
 		if (!address.len || i >= range->dcs.len || !range->dcs.at[i].len ||
 		    i >= range->racks.len || !range->racks.at[i].len) {
-			report_error(r, range->where,
-			             "an endpoint must have an address, a datacenter and a rack");
+			report_error(r, range->where, MSG_CASSANDRA_BAD_ENDPOINT);
 			break;
 		}
 		address = slice_after_last(address, '/'); /* host/10.0.0.1 */
@@ -610,7 +595,7 @@ static void add_token_range(struct ranges *range)
 static void ranges_end(struct ranges *range)
 {
 	static const struct doubt_form open_ring = {
-		.id = "ranges", .reading = READING_MORE, .text = "the ranges in {file} leave gaps in the ring",
+		.id = "ranges", .reading = READING_MORE, .text = MSG_CASSANDRA_RING_GAPS,
 		.run = "nodetool describering KEYSPACE",
 	};
 
@@ -654,11 +639,11 @@ static void read_describering(struct reader *r)
 		range.token = strip_space(slice_inside(text, "start_token:", ","));
 		range.end = strip_space(slice_inside(text, "end_token:", ","));
 		if (!end) {
-			report_truncated(r, range.where, "this range is incomplete");
+			report_truncated(r, range.where, MSG_CASSANDRA_RANGE_CUT);
 			break;
 		}
 		if (!range.token.len) {
-			report_error(r, range.where, "a range must have a 'start_token'");
+			report_error(r, range.where, MSG_CASSANDRA_NO_START_TOKEN);
 			break;
 		}
 		struct slice list = slice_inside(text, ", endpoints:[", "]"), one;

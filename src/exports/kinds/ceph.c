@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -299,7 +300,7 @@ static void finish_crush_map(struct crush_map *m)
 {
 	static const struct doubt_form partial_tree = {
 		"tree", READING_MORE, "{file} lacks [an OSD|OSDs] of its buckets", .run = "ceph osd tree -f json",
-		.message = "[OSD|OSDs] of the tree [is|are] missing: 'ceph osd tree' with a state prints only a part",
+		.message = MSG_CEPH_OSDS_MISSING,
 	};
 	struct ceph_buckets *b = &m->buckets;
 
@@ -515,7 +516,7 @@ static void link_items_to_parents(struct crush_text *t)
 		else if (at != TABLE_END)
 			b->all.at[table_value(&t->names, at)].parent = item->bucket;
 		else
-			report_error(b->r, item->name, "there is no bucket '%.*s'", SLICE_ARGS(item->name));
+			report_error(b->r, item->name, MSG_CEPH_UNKNOWN_BUCKET, SLICE_ARGS(item->name));
 	}
 }
 
@@ -527,7 +528,7 @@ static void ceph_read_crushmap(struct reader *r)
 	while (lines_next(&lines))
 		read_crushmap_line(&t, lines.now);
 	if (t.in_rule || t.open != NOTHING)
-		report_truncated(r, lines.now, "the text ends inside braces");
+		report_truncated(r, lines.now, MSG_CEPH_OPEN_BRACES);
 	link_items_to_parents(&t);
 	finish_crush_map(&t.map);
 	free_all(t.types.slots, t.names.slots, t.items.at);
@@ -700,8 +701,7 @@ static void report_moving_group(const struct placement_group *g, struct slice wh
 	for (size_t i = 0; same && i < g->up.len; i++)
 		same = slice_equal(g->up.at[i], g->acting.at[i]);
 	if (!same)
-		count_note(g->r, where, NOTE_SKIPPED,
-		           "placement [group is|groups are] being moved: where [it is|they are] now is taken, not where [it goes|they go]");
+		count_note(g->r, where, NOTE_SKIPPED, MSG_CEPH_GROUPS_MOVING);
 }
 
 static uint32_t service_of_group(struct placement_group *g)
@@ -767,7 +767,7 @@ static void add_acting_osds(const struct placement_group *g, uint32_t shard, str
 {
 	static const struct doubt_form degraded = {
 		"degraded", READING_MORE,
-		"a placement group is degraded, and {file} doesn't show which of {machines} lacks objects",
+		MSG_CEPH_DEGRADED,
 		.run = "ceph pg dump pgs -f json", .fix = "wait until it has recovered", .code = NOTE_GUESSED,
 	};
 	bool active = is_active(g), is_unclear = active && has_incomplete_osd(g) && !g->complete.len;
@@ -792,7 +792,7 @@ static void add_acting_osds(const struct placement_group *g, uint32_t shard, str
 static void check_group_state(const struct placement_group *g, uint32_t shard, struct slice where)
 {
 	static const struct doubt_form unknown_state = {
-		"groups", READING_MORE, "placement [group has|groups have] the state '{detail}' in {file}",
+		"groups", READING_MORE, MSG_CEPH_UNKNOWN_STATE,
 		.run = "ceph pg dump pgs_brief -f json",
 	};
 	struct reader *r = g->r;
@@ -842,10 +842,10 @@ static void read_stuck_pg(struct jr *j, void *target)
 static void read_pgs(struct reader *r)
 {
 	static const struct doubt_form not_ready = {
-		"not-ready", READING_MORE, "the manager didn't know all placement groups yet when it printed {file}",
+		"not-ready", READING_MORE, MSG_CEPH_NOT_READY,
 		.run = "ceph pg dump pgs_brief -f json",
 	}, only_stuck = {
-		"stuck", READING_MORE, "{file} has only the placement groups that are stuck",
+		"stuck", READING_MORE, MSG_CEPH_ONLY_STUCK,
 		.run = "ceph pg dump pgs_brief -f json",
 	};
 	struct placement_group g = {.r = r};

@@ -1,6 +1,7 @@
 /* ceph_monitors - reads the monitors of Ceph, and finds their hosts among those of the OSDs */
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/kinds/ceph_p.h"
 
 struct monitor { struct slice name, rank, place, address, where; };
@@ -57,7 +58,7 @@ static bool has_osd_addresses(struct reader *r)
 static void place_monitors(struct reader *r)
 {
 	static const struct doubt_form no_host = {
-		"monitor-hosts", READING_MORE, "the monitors have no spare, and {file} doesn't show their hosts",
+		"monitor-hosts", READING_MORE, MSG_CEPH_NO_HOST,
 		.fix = "import the outputs into a file, and put each monitor on its host",
 	};
 	const uint32_t level = inv_unordered_level(r, slice_of("host"));

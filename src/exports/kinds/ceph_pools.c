@@ -5,20 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds/ceph_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/natural_order_p.h"
 
 /* ---- rules, erasure code profiles and sites of pools ---- */
-
-static const char other_sites[] =
-	"[pool needs|pools need] copies in several places ('stretch set'), which is not checked: a "
-	"custom system can require '1 in each dc'";
-static const char unknown_sites[] =
-	"the cluster is in stretch mode, but its two sites are unknown: add the output of 'ceph osd "
-	"dump' and 'ceph osd tree', or give its pools 'system: ceph-stretch' and 'site: LEVEL' "
-	"without 'min_size'";
 
 /*
  * In stretch mode, a pool has two replicas in each of two sites, and needs one from both sites
@@ -37,7 +30,7 @@ static bool set_stretch_sites(struct reader *r, const struct ceph *ceph,
 	if (!type || !strtoull(barrier, NULL, 10))
 		return false;
 	if (!by_mode || strcmp(pool->size, "4") != 0) {
-		count_note(r, (struct slice){0}, NOTE_GUESSED, other_sites);
+		count_note(r, (struct slice){0}, NOTE_GUESSED, MSG_CEPH_STRETCH_POOL);
 		return false;
 	}
 	r->inv->services.at[pool->service].system = kind_text(r, "stretch");
@@ -68,8 +61,7 @@ static bool set_pool_parameters(struct reader *r, const struct ceph *ceph,
 			                        arena_printf(&r->inv->arena, "rule %s", rule->name));
 		if (rule->unread)
 			diag_add(r->inv->diags, NOTE_SKIPPED, SEVERITY_NOTE, rule->pos,
-			         "the CRUSH rule '%s' takes several buckets in a way that 'spread' can't express",
-			         rule->name);
+			         MSG_CEPH_RULE_NOT_EXPRESSIBLE, rule->name);
 		rule->unread = false; /* report it only once */
 	}
 	/* Set the number of data shards. Only 'ceph osd dump' has the profiles. */
@@ -89,12 +81,12 @@ void ceph_combine_exports(struct reader *r)
 	const struct ceph *ceph = ceph_data(r);
 	bool sited = false;
 
-	withdraw_note(r, other_sites);
-	withdraw_note(r, unknown_sites);
+	withdraw_note(r, MSG_CEPH_STRETCH_POOL);
+	withdraw_note(r, MSG_CEPH_STRETCH_SITES_UNKNOWN);
 	for (const struct ceph_pool *pool = ceph->pools; pool; pool = pool->next)
 		sited |= set_pool_parameters(r, ceph, pool);
 	if (!sited && (ceph->stretched || ceph->sites))
-		count_note(r, r->text, NOTE_GUESSED, unknown_sites);
+		count_note(r, r->text, NOTE_GUESSED, MSG_CEPH_STRETCH_SITES_UNKNOWN);
 }
 
 /* ---- placement groups on failed OSDs ---- */
@@ -165,7 +157,7 @@ static void find_size_limits(struct completion *c, const struct ceph_seen *seen,
 	static const struct doubt_form unknown_size = {
 		"pools", READING_MORE, "no output shows how many copies a pool needs",
 		.run = "ceph osd dump -f json",
-		.message = "how many copies a pool needs is a guess: add the output of 'ceph osd dump -f json'",
+		.message = MSG_CEPH_MIN_SIZE_GUESSED,
 	};
 	struct group_limits *limits = &c->pools[seen->service];
 

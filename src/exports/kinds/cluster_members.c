@@ -4,6 +4,7 @@
  */
 #include "exports/kinds/cluster_members_p.h"
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/natural_order_p.h"
@@ -43,7 +44,7 @@ void cluster_add(const struct cluster_export *e, const struct cluster_member *m)
 		inv_add_id(e->r, m->machine, without_scheme(slice_trim(url)));
 	if (e->cluster->rows++ >= MAX_ROWS) {
 		if (e->cluster->rows == MAX_ROWS + 1)
-			report_error(e->r, m->where, "more than %u rows about one cluster", MAX_ROWS);
+			report_error(e->r, m->where, MSG_CLUSTER_TOO_MANY_ROWS, MAX_ROWS);
 		return;
 	}
 	struct cluster_member *own = arena_copy(&e->r->inv->arena, m, sizeof(*m));
@@ -238,7 +239,7 @@ void cluster_doubt_states(struct reader *r, const struct cluster_rows *c, size_t
 	static const struct doubt_form some_down = {
 		.id = "addresses", .reading = READING_STATE, .starts_down = true, .code = NOTE_INCOMPLETE,
 		.text = "[member is|members are] down, but the outputs have no common addresses to tell which",
-		.message = "[member was|members were] down, but not necessarily [the one|those] that [counts|count] as down: the exports have no common addresses",
+		.message = MSG_CLUSTER_DOWN_MEMBERS_GUESSED,
 	};
 	const struct cluster_member *m;
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/amount.h"
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -117,11 +118,11 @@ static void doubt_unlisted_node(struct reader *r, const struct located_store *s,
 {
 	static const struct doubt_form hidden = {
 		.id = "hidden", .reading = READING_STATE, .starts_down = true, .code = NOTE_INCOMPLETE,
-		.text = "{machines} [has|have] replicas, but [isn't|aren't] in the status of the nodes",
+		.text = MSG_COCKROACHDB_NODE_MISSING,
 		.run = "cockroach node status --decommission --format=csv",
 	}, second_store = {
 		.id = "stores", .reading = READING_MORE,
-		.text = "no output says which node has store {detail}",
+		.text = MSG_COCKROACHDB_STORE_UNKNOWN,
 		.run = "cockroach sql --format=csv -e 'SET allow_unsafe_internals = on' -e 'SELECT node_id, store_id, capacity, available, used FROM crdb_internal.kv_store_status'",
 	};
 
@@ -151,10 +152,8 @@ static void finish_ranges(struct reader *r)
 		slice_uint(slice_of(inv->machines.at[s->machine].number), &number);
 		uint32_t node = node_of_store(c, number);
 		if (node == NOTHING) {
-			report_error(&own, s->where,
-			             "the replicas are stores, and nothing says which node has store %.*s: also "
-			             "import the output of 'SELECT node_id, store_id, capacity, available, used "
-			             "FROM crdb_internal.kv_store_status'", SLICE_ARGS(s->where));
+			report_error(&own, s->where, MSG_COCKROACHDB_STORES_WITHOUT_NODES,
+			             SLICE_ARGS(s->where));
 			break;
 		}
 		machines[s->machine] = inv_numbered_machine(&own, node, s->where);
@@ -185,7 +184,7 @@ static uint32_t parse_node(struct reader *r, struct slice id)
 
 	if (slice_uint(id, &number))
 		return inv_numbered_machine(r, number, id);
-	report_error(r, id, "the number of a node is expected, not '%.*s'", SLICE_ARGS(id));
+	report_error(r, id, MSG_COCKROACHDB_BAD_NODE_NUMBER, SLICE_ARGS(id));
 	return NOTHING;
 }
 
@@ -248,7 +247,7 @@ static void add_range(struct reader *r, const struct text_table *t, const struct
 	struct slice voters = cells[RANGE_VOTERS];
 
 	if (!cell_is_number(id)) {
-		report_error(r, row->line, "the number of a range is expected, not '%.*s'", SLICE_ARGS(id));
+		report_error(r, row->line, MSG_COCKROACHDB_BAD_RANGE_NUMBER, SLICE_ARGS(id));
 		return;
 	}
 	while (next_member(&rest, &node)) {
@@ -338,8 +337,7 @@ static void read_node_status(struct reader *r)
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
 		if (slice_is(cells[NODE_MEMBERSHIP], "decommissioned")) {
-			count_note(r, t.row.line, NOTE_SKIPPED,
-			           "[node is|nodes are] decommissioned, and [is|are] skipped");
+			count_note(r, t.row.line, NOTE_SKIPPED, MSG_COCKROACHDB_DECOMMISSIONED);
 			continue;
 		}
 		uint32_t node = parse_node(r, cells[NODE_ID]);
@@ -397,7 +395,7 @@ static void add_store(struct reader *r, struct stores *s, const struct slice *ce
 	uint64_t node, store;
 
 	if (!slice_uint(cells[STORE_NODE], &node) || !slice_uint(cells[STORE_ID], &store)) {
-		report_error(r, cells[STORE_NODE], "a store must have 'node_id' and 'store_id'");
+		report_error(r, cells[STORE_NODE], MSG_COCKROACHDB_BAD_STORE);
 		return;
 	}
 	struct cockroach *c = cockroach_of(r);

@@ -2,6 +2,7 @@
  * consul - reads the servers of Consul, Nomad and Vault. Raft peers show which ones vote, and
  * lists of members show the state of all servers.
  */
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -154,7 +155,7 @@ static void read_peers(struct reader *r)
 		if (shard == NOTHING)
 			shard = only_shard_of_product(r, product_of_peer(&t), where);
 		if (!name.len) {
-			report_error(r, t.row.line, "this server has no name and no address");
+			report_error(r, t.row.line, MSG_CONSUL_NAMELESS_SERVER);
 			continue;
 		}
 		uint32_t machine = inv_machine(r, name, t.row.line);

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/did_you_mean.h"
+#include "base/messages.h"
 #include "exports/column_names_p.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
@@ -363,8 +364,7 @@ static void choose_unknown_columns(struct table_of *t)
 	}
 	if (guessed.len)
 		diag_add(t->r->inv->diags, NOTE_GUESSED, SEVERITY_NOTE, locate_text(&t->r->locator, first),
-		         "columns with unknown headings count as levels of the location: %s; remove them if "
-		         "they are none", sb_text(&guessed));
+		         MSG_CSV_UNKNOWN_HEADINGS, sb_text(&guessed));
 }
 
 /* Returns the usual position of a level. An unknown level has that of the next larger one. */
@@ -636,7 +636,7 @@ static bool check_columns(struct table_of *t)
 	CLEANUP(sb_release) struct strbuf names = {0}, unused = {0};
 	static const struct doubt_form unused_columns = {
 		.id = "columns", .reading = READING_NONE,
-		.text = "columns that are not locations add no level: {detail}",
+		.text = MSG_CSV_OTHER_COLUMNS,
 	};
 	struct slice first = {0}, likely = {0};
 
@@ -655,7 +655,7 @@ static bool check_columns(struct table_of *t)
 	if (t->machine != SIZE_MAX || t->fixed[DOMAIN] != SIZE_MAX || t->fixed[REPLICAS] != SIZE_MAX)
 		return true;
 	struct diag *d = diag_error(t->r->inv->diags, "FL091", locate_text(&t->r->locator, t->csv.row),
-	                            "no column has the names of machines: %s", sb_text(&names));
+	                            MSG_CSV_NO_MACHINE_COLUMN, sb_text(&names));
 	if (likely.at)
 		diag_hint(t->r->inv->diags, d,
 		          "if these are in the column '%.*s', rename its heading to 'node'", SLICE_ARGS(likely));
@@ -735,8 +735,7 @@ static bool find_header(struct table_of *t)
 		csv_next(&t->csv);
 		return read_headings(t);
 	}
-	report_error(t->r, t->r->text,
-	             "no row has headings such as 'node' and 'rack', or 'group' and 'node'");
+	report_error(t->r, t->r->text, MSG_CSV_NO_HEADINGS);
 	return false;
 }
 
@@ -749,8 +748,7 @@ static void guess_path_levels(struct table_of *t, size_t parts)
 		{"az"}, {"region", "az"}, {"region", "az", "rack"}, {"region", "az", "dc", "rack"},
 	};
 
-	count_note(t->r, t->csv.row, NOTE_GUESSED,
-	           "the levels of 'path' are guessed, from the region down; a column for each level is exact");
+	count_note(t->r, t->csv.row, NOTE_GUESSED, MSG_CSV_LEVELS_GUESSED);
 	vec_clear(&t->path_levels);
 	for (size_t i = 0; i < parts; i++)
 		vec_push(&t->path_levels, inv_level(t->r, parts <= 4 ? slice_of(names[parts - 1][i]) :
@@ -767,7 +765,7 @@ static void add_path_labels(struct table_of *t, uint32_t machine, struct slice p
 		return;
 	size_t parts = slice_count(path, '/') + 1;
 	if (parts >= MAX_LEVELS) {
-		report_error(t->r, path, "a path of more than %d levels", MAX_LEVELS);
+		report_error(t->r, path, MSG_CSV_PATH_TOO_DEEP, MAX_LEVELS);
 		return;
 	}
 	if (parts != t->path_levels.len)
@@ -780,11 +778,11 @@ static void read_machine_state(struct table_of *t, uint32_t machine, size_t colu
 {
 	static const struct doubt_form unknown_state = {
 		.id = "state-word", .reading = READING_STATE, .code = NOTE_GUESSED,
-		.text = "{machines} [has|have] the unknown state '{detail}' in {file}",
+		.text = MSG_UNKNOWN_STATE,
 		.fix = "write 'up' or 'down' there",
-		.message = "[machine has|machines have] a state that is not known, and [is|are] imported as up",
+		.message = MSG_CSV_UNKNOWN_STATE,
 	}, no_state = {
-		.id = "no-state", .reading = READING_STATE, .text = "{machines} [has|have] no state in {file}",
+		.id = "no-state", .reading = READING_STATE, .text = MSG_NO_STATE_IN_EXPORT,
 		.fix = "write 'up' or 'down' there",
 	};
 	const struct slice cell = csv_cell(&t->csv, column);
@@ -795,8 +793,7 @@ static void read_machine_state(struct table_of *t, uint32_t machine, size_t colu
 	else if (state == STATE_DOWN)
 		inv_set_flags(t->r, machine, FOUND_DOWN);
 	else if (slice_is_like(cell, "drained"))
-		count_note(t->r, cell, NOTE_SKIPPED,
-		           "[machine is|machines are] drained, and imported as up");
+		count_note(t->r, cell, NOTE_SKIPPED, MSG_CSV_DRAINED);
 	else if (state == STATE_OTHER)
 		inv_add_detail(t->r, inv_doubt_machine(t->r, cell, &unknown_state, machine), cell);
 }
@@ -845,7 +842,7 @@ static void report_role(struct reader *r, struct slice word)
 	for (int i = 0; i < ROLES; i++)
 		suggest_offer(&near, role_info[i].name);
 	sb_add_suggestion(&close, &near);
-	report_error(r, word, "there is no role '%s'%s", name, sb_text(&close));
+	report_error(r, word, MSG_CSV_UNKNOWN_ROLE, name, sb_text(&close));
 }
 
 #define RANK_WITHOUT_NUMBER 5000u /* greater than all numbers in 'replica' */
@@ -868,7 +865,7 @@ static void add_row_replica(struct table_of *t, uint32_t shard, uint32_t machine
 		return;
 	}
 	if (order.len && !slice_uint(order, &rank))
-		report_error(t->r, order, "'replica' must be a number");
+		report_error(t->r, order, MSG_CSV_BAD_REPLICA_NUMBER);
 	inv_add_replica(t->r, shard, machine, (enum role)role, leads ? 0 :
 	                (unsigned)(rank < RANK_WITHOUT_NUMBER ? rank + 1 : RANK_WITHOUT_NUMBER));
 	if (usual)
@@ -913,7 +910,7 @@ static void read_table_row(struct table_of *t)
 	if (machine != NOTHING)
 		add_row_replica(t, shard, machine);
 	else
-		report_error(t->r, t->csv.row, "this replica of '%.*s' has no machine", SLICE_ARGS(name));
+		report_error(t->r, t->csv.row, MSG_CSV_REPLICA_WITHOUT_MACHINE, SLICE_ARGS(name));
 }
 
 /*
@@ -928,18 +925,17 @@ static bool is_row(struct table_of *t)
 	for (size_t i = width; i < n; i++)
 		extra |= t->csv.cells.at[i].len > 0;
 	if (t->csv.open)
-		report_truncated(t->r, t->csv.row, "the text ends inside quotes");
+		report_truncated(t->r, t->csv.row, MSG_CSV_OPEN_QUOTES);
 	else if (slice_has_only(t->csv.row, "-+|:= "))
 		return false; /* a line between rows, as in frames and in Markdown: "|---|:--|" */
 	else if (n >= width && !extra)
 		return true;
 	else if (n == 1)
-		count_note(t->r, t->csv.row, NOTE_SKIPPED,
-		           "[line is|lines are] not [a row|rows] of the table, and [is|are] skipped");
+		count_note(t->r, t->csv.row, NOTE_SKIPPED, MSG_CSV_LINES_SKIPPED);
 	else if (t->csv.at == t->csv.end && n < width)
-		report_truncated(t->r, t->csv.row, "the last row has %zu cells, and the header %zu", n, width);
+		report_truncated(t->r, t->csv.row, MSG_CSV_LAST_ROW_CELLS, n, width);
 	else
-		report_error(t->r, t->csv.row, "this row has %zu cells, and the header %zu", n, width);
+		report_error(t->r, t->csv.row, MSG_CSV_ROW_CELLS, n, width);
 	return false;
 }
 

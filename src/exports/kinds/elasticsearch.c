@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -106,11 +107,11 @@ static void find_red_shards(struct reader *r)
 #define SHARDS_COMMAND "curl -s 'http://HOST:9200/_cat/shards?format=json'"
 
 static const struct doubt_form unknown_copy = {
-	"copies", READING_MORE, "[copy has|copies have] the unknown state '{detail}' in {file}",
+	"copies", READING_MORE, MSG_ELASTICSEARCH_UNKNOWN_COPY,
 	.run = SHARDS_COMMAND,
 }, stateless_copy = {
 	"copies", READING_MORE, "{file} doesn't show whether replicas are started", .run = SHARDS_COMMAND,
-	.message = "[replica is|replicas are] listed without the column 'state', and may not be started yet",
+	.message = MSG_ELASTICSEARCH_NO_STATE_COLUMN,
 };
 
 /* Adds a copy of a shard. Returns its node, or NOTHING. */
@@ -131,8 +132,7 @@ static uint32_t add_shard_copy(struct reader *r, const struct shard_copy *c)
 		remember_lost_copy(r, shard, c);
 		r->inv->shards.at[shard].lacks_copy = true;
 		r->inv->work->mentions++;
-		count_note(r, c->where, NOTE_SKIPPED,
-		           "[copy|copies] of [a shard is|shards are] not assigned to [a node|nodes], and [is|are] skipped");
+		count_note(r, c->where, NOTE_SKIPPED, MSG_ELASTICSEARCH_UNASSIGNED);
 		return NOTHING;
 	}
 	uint32_t machine = inv_machine(r, c->node, c->where);
@@ -232,7 +232,7 @@ static void read_index_shards(struct reader *r)
 			.search_only = slice_is(cells[SHARD_PRIREP], "s"),
 		};
 		if (!c.index.len || !c.shard.len) {
-			report_error(r, c.where, "this shard has no 'index' or no 'shard'");
+			report_error(r, c.where, MSG_ELASTICSEARCH_BAD_SHARD);
 			continue;
 		}
 		if (!c.state.len && c.node.len && !c.primary)
@@ -242,7 +242,7 @@ static void read_index_shards(struct reader *r)
 			inv_add_alias(r, machine, ip);
 	}
 	if (!t.has[SHARD_NODE] && !t.has[SHARD_IP] && !t.has[SHARD_ID])
-		report_error(r, r->text, "the column 'node' is missing: run %s",
+		report_error(r, r->text, MSG_ELASTICSEARCH_NO_NODE_COLUMN,
 		             kind_subtext(r, "again", "shards"));
 }
 
@@ -251,7 +251,7 @@ static void read_shard_page(struct reader *r)
 {
 	static const struct doubt_form pages = {
 		"pages", READING_MORE, "{file} is one page of the shards", .run = SHARDS_COMMAND,
-		.message = "this is one page of the list: 'next_token' is the parameter for the next one",
+		.message = MSG_ELASTICSEARCH_ONE_PAGE,
 	};
 	struct slice next = json_text_at(r, r->text.at, "next_token");
 
@@ -431,9 +431,9 @@ static void read_voting_configuration(struct jr *j, void *target)
 	"curl -sS 'http://HOST:9200/_cluster/state?local=true&filter_path=master_node,nodes,routing_table,metadata.cluster_coordination'"
 
 static const struct doubt_form no_shards = {
-	"shards", READING_MORE, "{file} has the masters, but no output has the shards", .run = SHARDS_COMMAND,
+	"shards", READING_MORE, MSG_ELASTICSEARCH_NO_SHARDS, .run = SHARDS_COMMAND,
 }, no_voters = {
-	"voters", READING_MORE, "no output has the nodes that elect the master",
+	"voters", READING_MORE, MSG_ELASTICSEARCH_NO_VOTERS,
 	.run = STATE_COMMAND,
 };
 
@@ -551,7 +551,7 @@ static void read_node_list(struct reader *r)
 	while (text_table_next(&t)) {
 		struct slice name = t.row.cells[NODE_NAME], master = t.row.cells[NODE_MASTER];
 		if (!name.len) {
-			report_error(r, t.row.line, "this node has no 'name'");
+			report_error(r, t.row.line, MSG_ELASTICSEARCH_NAMELESS_NODE);
 			continue;
 		}
 		uint32_t machine = inv_machine(r, name, t.row.line);
@@ -569,8 +569,7 @@ static void read_node_list(struct reader *r)
 	if (t.has[NODE_MASTER] && !elected)
 		inv_mark_unavailable(r, shard, MAJORITY);
 	if (masters && masters % 2 == 0)
-		count_note(r, r->text, NOTE_GUESSED,
-		           "an even number of nodes can be masters, and one of them has no vote: _cluster/state says which");
+		count_note(r, r->text, NOTE_GUESSED, MSG_ELASTICSEARCH_EVEN_MASTERS);
 	add_masters(r);
 }
 
@@ -642,8 +641,7 @@ static void read_allocation(struct reader *r)
 			});
 	}
 	if (!are_bytes(&disks)) {
-		count_note(r, r->text, NOTE_SKIPPED,
-		           "the sizes of disks have no unit, and are skipped: use ?bytes=b");
+		count_note(r, r->text, NOTE_SKIPPED, MSG_ELASTICSEARCH_SIZES_WITHOUT_UNIT);
 		return;
 	}
 	VEC_EACH(d, &disks) {

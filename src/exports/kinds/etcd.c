@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds/cluster_members_p.h"
 #include "exports/kinds_p.h"
@@ -144,12 +145,12 @@ static const struct doubt_form not_asked = {
 	.run = "etcdctl endpoint status --cluster -w json 2>&1",
 }, one_asked = {
 	.id = "states", .reading = READING_STATE, .text = "the state of only one member is known",
-	.message = "the state of only one member is known, and the others count as up: 'etcdctl endpoint status --cluster -w json' shows which were down",
+	.message = MSG_ETCD_ONE_STATE,
 }, stranger = {
 	.id = "endpoints", .reading = READING_MORE,
 	.text = "[endpoint|endpoints] can't be matched with [a member|members] of the list",
 	.run = "etcdctl endpoint status --cluster -w json 2>&1",
-	.message = "[endpoint|endpoints] can't be matched with [a member|members] of the list: add --cluster to 'etcdctl endpoint'",
+	.message = MSG_ETCD_ENDPOINT_UNMATCHED,
 };
 
 static void note_states(struct reader *r, const struct cluster_rows *c, const struct etcd_survey *s)
@@ -206,7 +207,7 @@ static struct cluster_export etcd_begin(struct reader *r, bool lists_all)
 	static const struct doubt_form no_list = {
 		.id = "members", .reading = READING_MORE,
 		.text = "{file} lacks the members that didn't answer", .run = "etcdctl member list -w json",
-		.message = "members that did not answer can be missing: add the output of 'etcdctl member list -w json'",
+		.message = MSG_ETCD_MEMBERS_MISSING,
 	};
 	struct cluster_rows *c = inv_kind_memory(r, sizeof(*c));
 	struct cluster_export e = cluster_begin(r, c, lists_all);
@@ -621,7 +622,7 @@ static void report_silence(struct reader *r)
 		.id = "quorum", .reading = READING_MORE,
 		.text = "etcd has no quorum, and its members didn't say which of them are down",
 		.run = "etcdctl endpoint status --endpoints=HOST1:2379,HOST2:2379,HOST3:2379 -w json",
-		.message = "etcd has no quorum, and its members didn't say which of them are down: --endpoints=HOST1:2379,HOST2:2379,HOST3:2379 in place of --cluster shows that",
+		.message = MSG_ETCD_NO_QUORUM,
 	};
 	struct cluster_rows *c = inv_kind_memory(r, sizeof(*c));
 

@@ -8,6 +8,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -170,7 +171,7 @@ static void add_data_shard(struct foundationdb_cluster *c)
 
 	if (!system)
 		count_note(r, c->mode.len ? c->mode : r->text, NOTE_SKIPPED,
-		           "the status doesn't say which machines have the same data, so only the coordinators are imported");
+		           MSG_FOUNDATIONDB_ONLY_COORDINATORS);
 	for (size_t i = 0; i < c->processes.len && system; i++) {
 		uint32_t machine = machine_of_process(r, &c->processes.at[i]);
 		if (!c->processes.at[i].stores || table_first(&taken, hash_mix(machine)) != TABLE_END)
@@ -200,8 +201,7 @@ static void mark_unavailable_database(const struct foundationdb_cluster *c)
 		inv_mark_unavailable(c->r, c->stored, 1);
 	} else if (down && c->coordinators != NOTHING) {
 		inv_mark_unavailable(c->r, c->coordinators, 1);
-		count_note(c->r, c->available, NOTE_GUESSED,
-		           "the database was unavailable, so the coordinators are imported as such");
+		count_note(c->r, c->available, NOTE_GUESSED, MSG_FOUNDATIONDB_UNAVAILABLE);
 	}
 }
 

@@ -6,6 +6,7 @@
  * arbitrator is called garb, or has neither name nor address. Variables of Galera begin with
  * "wsrep". A segment is a group of members that are near each other, usually a datacenter.
  */
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds/cluster_members_p.h"
 #include "exports/kinds_p.h"
@@ -176,12 +177,12 @@ static const struct doubt_form failed_members = {
 	.id = "failed-members", .reading = READING_NONE, .code = NOTE_GUESSED,
 	.text = "failed members disappear from Galera's member list, so some may be missing",
 	.run = "mariadb -e \"SHOW VARIABLES LIKE 'wsrep_cluster_address'\"",
-	.message = "a member that fails disappears from these lists while the others have a quorum: check that all are in them",
+	.message = MSG_GALERA_MEMBERS_DISAPPEAR,
 }, no_quorum = {
 	.id = "quorum", .reading = READING_MORE,
 	.text = "the member that printed the status has no quorum, and knows only a part of the cluster",
 	.run = "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'",
-	.message = "the member that printed this has no quorum, and knows only a part of the cluster",
+	.message = MSG_GALERA_NO_QUORUM,
 };
 
 /* Evaluates the status of members, if there is any. */
@@ -191,8 +192,7 @@ static void finish_galera(struct reader *r)
 	struct cluster_rows *c = &g->cluster;
 
 	if (g->nameless.line && !c->listed) {
-		diag_error(r->inv->diags, "FL091", g->nameless, "the members have no addresses here: "
-		           "run SELECT * FROM mysql.wsrep_cluster_members");
+		diag_error(r->inv->diags, "FL091", g->nameless, MSG_GALERA_NO_ADDRESSES);
 		return;
 	}
 	cluster_join(r, c);

@@ -2,6 +2,7 @@
  * glusterfs - reads the volumes of GlusterFS, with the bricks of each replica set. The list of
  * peers shows which machines were down.
  */
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -43,7 +44,7 @@ static void add_brick(struct reader *r, struct volume *v, struct slice brick, st
 	struct slice host = host_of(slice_before(brick, ":/"));
 
 	if (!v->size || !host.len) {
-		report_error(r, line, "a brick must have a host and a path, below 'Number of Bricks'");
+		report_error(r, line, MSG_GLUSTERFS_BAD_BRICK);
 		return;
 	}
 	if (v->bricks % v->size == 0) { /* a replica set begins, and has the name that is in logs */
@@ -78,7 +79,7 @@ static void set_fixed_quorum(struct reader *r, const struct volume *v)
 		return;
 	}
 	if (!slice_uint(v->quorum_count, &count) || count < 1 || count > MAX_REPLICAS) {
-		report_error(r, v->quorum_count, "'cluster.quorum-count' can't be '%.*s'",
+		report_error(r, v->quorum_count, MSG_GLUSTERFS_BAD_QUORUM_COUNT,
 		             SLICE_ARGS(v->quorum_count));
 		return;
 	}
@@ -97,8 +98,7 @@ static void set_quorum(struct reader *r, const struct volume *v)
 	else if (slice_is(v->quorum_type, "fixed"))
 		set_fixed_quorum(r, v);
 	else
-		report_error(r, v->quorum_type, "'cluster.quorum-type' can't be '%.*s'",
-		             SLICE_ARGS(v->quorum_type));
+		report_error(r, v->quorum_type, MSG_GLUSTERFS_BAD_QUORUM_TYPE, SLICE_ARGS(v->quorum_type));
 }
 
 static void end_volume(struct reader *r, const struct volume *v)
@@ -128,8 +128,7 @@ static void read_volumes(struct reader *r)
 		} else if ((value = slice_value(line, "Type", ':')).at) {
 			v.dispersed = slice_find(value, "isperse");
 			if (v.dispersed)
-				count_note(r, v.where, NOTE_SKIPPED,
-				           "[dispersed volume was|dispersed volumes were] skipped: only replicas are read");
+				count_note(r, v.where, NOTE_SKIPPED, MSG_GLUSTERFS_DISPERSED);
 		} else if ((value = slice_value(line, "Status", ':')).at) {
 			v.stopped = !slice_is(value, "Started");
 		} else if ((value = slice_value(line, "Number of Bricks", ':')).at) {
@@ -184,7 +183,7 @@ static void read_peers(struct reader *r)
 			continue;
 		if (!slice_word(&rest, &host) || !slice_word(&rest, &state) ||
 		    state_of_word(r, state) == SEEN_NOTHING) {
-			report_error(r, lines.now, "a peer must have a host, and be Connected or Disconnected");
+			report_error(r, lines.now, MSG_GLUSTERFS_BAD_PEER);
 			return;
 		}
 		r->inv->work->mentions++;

@@ -9,6 +9,7 @@
 
 #include "base/amount.h"
 #include "base/bisect.h"
+#include "base/messages.h"
 #include "base/sort.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
@@ -44,7 +45,7 @@ static void add_rack_labels(struct racks *racks, uint32_t machine, struct slice 
 	if (!slice_begins(path, "/") || slice_is(path, "/default-rack"))
 		return;
 	if (parts >= MAX_LEVELS) {
-		report_error(racks->r, path, "a rack beneath more than %d levels", MAX_LEVELS);
+		report_error(racks->r, path, MSG_HDFS_RACK_TOO_DEEP, MAX_LEVELS);
 		return;
 	}
 	/* the last part is the rack, and the first of several is the datacenter */
@@ -94,16 +95,16 @@ struct blocks {
 static const struct doubt_form no_policy = {
 	.id = "policies", .reading = READING_MORE, .run = "hdfs fsck / -files -blocks -racks",
 	.text = "[block is|blocks are] erasure-coded with [an unknown policy|unknown policies]",
-	.message = "[block is|blocks are] erasure-coded, and [is|are] skipped: add -files to fsck, which prints the [policy|policies]",
+	.message = MSG_HDFS_ERASURE_CODED,
 }, one_path = {
 	.id = "path", .reading = READING_MORE, .run = "hdfs fsck / -files -blocks -racks",
 	.text = "fsck checked only one path",
-	.message = "fsck checked only one path: other files are missing",
+	.message = MSG_HDFS_ONE_PATH,
 }, no_details = {
 	.id = "replicas", .reading = READING_MORE, .code = NOTE_GUESSED,
 	.run = "hdfs fsck / -files -blocks -racks -replicaDetails",
 	.text = "[block has|blocks have] replicas that don't count, and fsck doesn't say which",
-	.message = "[block has|blocks have] replicas that do not count, but all are imported: add -replicaDetails to fsck",
+	.message = MSG_HDFS_UNCOUNTED_REPLICAS,
 };
 
 struct block_line { struct slice name, rest; uint64_t len; };
@@ -197,7 +198,7 @@ static bool read_block_replica(struct blocks *b, struct slice copy)
 	if (!address.len)
 		return false;
 	if (!host_of(address).len) {
-		report_error(b->racks.r, copy, "the location has no host before the port");
+		report_error(b->racks.r, copy, MSG_HDFS_NO_HOST);
 		return true;
 	}
 	uint32_t machine = datanode_machine(b->racks.r, address, copy);
@@ -218,11 +219,11 @@ static struct slice find_replica_list(struct reader *r, const struct block_line 
 	    (!stored || end[-2] == ']' || end[-2] == ')'))
 		return slice_between(open + 1, end - 1);
 	if (end == r->text.at + r->text.len)
-		report_truncated(r, block->name, "the last line is not complete");
+		report_truncated(r, block->name, MSG_HDFS_LAST_LINE_CUT);
 	else if (open)
-		report_error(r, block->name, "the list of this block's datanodes does not end in its line");
+		report_error(r, block->name, MSG_HDFS_DATANODES_CUT);
 	else
-		report_error(r, block->name, "the datanodes of the blocks are missing: add -racks to fsck");
+		report_error(r, block->name, MSG_HDFS_NO_DATANODES);
 	return (struct slice){0};
 }
 
@@ -244,10 +245,9 @@ static void read_block_replicas(struct blocks *b, const struct block_line *block
 		/* the namenode doesn't count replicas that -replicaDetails marks with these words */
 		if (!lost && (slice_find(copy, "(CORRUPT)") || slice_find(copy, "(EXCESS)") ||
 		              slice_find(copy, "(DECOMMISSIONED)")))
-			count_note(r, copy, NOTE_SKIPPED,
-			           "[replica is|replicas are] corrupt, in excess or on [a decommissioned datanode, and is|decommissioned datanodes, and are] skipped");
+			count_note(r, copy, NOTE_SKIPPED, MSG_HDFS_BAD_REPLICAS);
 		else if (!read_block_replica(b, copy))
-			report_error(r, block->name, "a replica of this block has no address");
+			report_error(r, block->name, MSG_HDFS_NO_ADDRESS);
 	}
 	if (b->members.len == from)
 		return;
@@ -306,8 +306,7 @@ static void read_other_fsck_line(struct blocks *b, struct slice line)
 	} else if (slice_begins(line, "FSCK ended")) {
 		b->ended = true;
 	} else if (slice_find(line, "Under replicated ") && slice_find(line, "Target Replicas is")) {
-		count_note(b->racks.r, line, NOTE_SKIPPED,
-		           "[block has|blocks have] fewer replicas than [its file asks|their files ask] for");
+		count_note(b->racks.r, line, NOTE_SKIPPED, MSG_HDFS_UNDER_REPLICATED);
 	}
 }
 
@@ -391,9 +390,9 @@ static void read_fsck(struct reader *r)
 				read_block(&b, &block);
 	}
 	if (r->inv->diags->errors == errors && b.begun && !b.ended)
-		report_truncated(r, slice_from(r->text, r->text.len), "the text ends before fsck does");
+		report_truncated(r, slice_from(r->text, r->text.len), MSG_HDFS_FSCK_CUT);
 	else if (r->inv->diags->errors == errors && !b.lines)
-		report_error(r, r->text, "there are no blocks: run fsck with -files -blocks -racks");
+		report_error(r, r->text, MSG_HDFS_NO_BLOCKS);
 	inv_check_count(r, r->text, "blocks", b.declared, b.lines);
 	add_block_sets(&b);
 	free_all(b.sets.at, b.members.at, b.index.slots);
@@ -487,14 +486,14 @@ static void add_namenode_in_safe_mode(struct reader *r)
 	inv_mark_unavailable(r, shard, 1);
 	inv_add_dependency(r, "namenode", "read-only");
 	count_note(r, slice_between(at, at + strlen("Safe mode is ON")), NOTE_GUESSED,
-	           "the namenode was in safe mode, in which it accepts no writes");
+	           MSG_HDFS_SAFE_MODE);
 }
 
 static void read_datanodes(struct reader *r)
 {
 	static const struct doubt_form short_report = {
 		.id = "datanodes", .reading = READING_MORE, .run = "hdfs dfsadmin -report",
-		.text = "the report lists fewer datanodes than it counts",
+		.text = MSG_HDFS_DATANODES_MISSING,
 	};
 	struct datanodes d = {.racks.r = r, .machine = NOTHING};
 	struct text_lines lines = lines_of(r->text);

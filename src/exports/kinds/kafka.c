@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/strbuf.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
@@ -20,7 +21,7 @@
 
 static const struct doubt_form in_sync_nowhere = {
 	"out-of-sync", READING_STATE, "{machines} [is|are] in sync nowhere, and may be up or down",
-	.message = "[broker is|brokers are] in sync nowhere and [leads|lead] nothing, so [it counts|they count] as down: 'kafka-broker-api-versions.sh' shows whether [it answers|they answer]",
+	.message = MSG_KAFKA_IDLE_BROKER,
 	.starts_down = true,
 };
 
@@ -68,7 +69,7 @@ static void kafka_read_brokers(struct reader *r)
 		if (!open)
 			continue;
 		if (!close || close < open) {
-			report_error(r, line, "a broker must have its ID, its rack and '->' in one line");
+			report_error(r, line, MSG_KAFKA_BAD_BROKER_LINE);
 			continue;
 		}
 		struct slice details = slice_between(open, close + 1),
@@ -76,7 +77,7 @@ static void kafka_read_brokers(struct reader *r)
 		             fenced = slice_inside(details, " isFenced: ", ")");
 		rack = rack.at ? rack : slice_inside(details, " rack: ", ")");
 		if (!slice_uint(slice_inside(details, "(id: ", " "), &number)) {
-			report_error(r, line, "the number of a broker is expected after 'id:'");
+			report_error(r, line, MSG_KAFKA_BAD_BROKER_ID);
 			continue;
 		}
 		uint32_t machine = kafka_broker(r, number, slice_between(open + strlen(" (id: "), close));
@@ -137,7 +138,7 @@ static void kafka_read_endpoints(struct reader *r)
 		if (slice_is(type, "broker")) {
 			state = cut_last_word(&rest);
 		} else if (!slice_is(type, "controller")) {
-			report_error(r, lines.now, "the last column must be 'broker' or 'controller'");
+			report_error(r, lines.now, MSG_KAFKA_BAD_ENDPOINT_TYPE);
 			continue;
 		}
 		uint32_t machine = state.len ? kafka_broker(r, number, id) :
@@ -167,7 +168,7 @@ struct quorum {
 static const struct doubt_form unknown_lag = {
 	"controller-lag", READING_MORE, "a controller doesn't follow its leader, and {file} doesn't show which",
 	.run = REPLICATION_COMMAND,
-	.message = "a controller doesn't follow its leader, and may be down: 'kafka-metadata-quorum.sh describe --replication' shows which one",
+	.message = MSG_KAFKA_CONTROLLER_BEHIND,
 }, no_lag = {
 	"controller-states", READING_STATE, "{file} doesn't show whether {machines} [follows|follow] the leader",
 	.run = REPLICATION_COMMAND, .message = "",
@@ -195,7 +196,7 @@ static bool has_list_of_brokers(const struct reader *r)
 static void set_controller_states(struct reader *r)
 {
 	static const struct doubt_form disputed = {
-		"disputed", READING_STATE, "{machines} [is|are] up as [a controller|controllers], but not as [a broker|brokers]",
+		"disputed", READING_STATE, MSG_KAFKA_DISPUTED,
 		.run = REPLICATION_COMMAND, .starts_down = true,
 	};
 	const struct kafka *kafka = inv_kind_memory(r, sizeof(*kafka));
@@ -228,7 +229,7 @@ static uint32_t add_controller(struct quorum *q, struct slice id, struct slice h
 	bool led = slice_uint(q->leader, &leader);
 
 	if (!slice_uint(id, &number)) {
-		report_error(q->r, id, "the number of a controller is expected");
+		report_error(q->r, id, MSG_KAFKA_BAD_CONTROLLER_NUMBER);
 		return NOTHING;
 	}
 	uint32_t machine = controller_machine(q->r, number, id);
@@ -404,7 +405,7 @@ static void read_quorum_replication(struct quorum *q)
 			q->leader = fetch.id;
 			add_controller(q, fetch.id, (struct slice){0});
 		} else {
-			report_error(q->r, fetch.id, "the last column must be Leader, Follower or Observer");
+			report_error(q->r, fetch.id, MSG_KAFKA_BAD_QUORUM_STATUS);
 		}
 	}
 	if (!q->leader.len)
@@ -596,7 +597,7 @@ static void read_configs(struct reader *r, struct topic *topic, struct slice con
 		    slice_uint(value, &number) && number >= 1 && number <= MAX_REPLICAS)
 			inv_set_parameter(r, topic->service, parameter, value);
 		else
-			report_error(r, value, "'%s' can't be '%.*s'", name, SLICE_ARGS(value));
+			report_error(r, value, MSG_KAFKA_BAD_VALUE, name, SLICE_ARGS(value));
 	}
 }
 
@@ -619,11 +620,11 @@ static void doubt_min_insync(struct topics *t, const struct topic *topic)
 	static const struct doubt_form no_parameters = {
 		"min-insync", READING_VALUE, "{file} lacks min.insync.replicas, which is usually 2",
 		.run = DESCRIBE_COMMAND,
-		.message = "[topic comes|topics come] without [its|their] parameters: min.insync.replicas=1 is assumed; 'kafka-topics.sh --describe' prints them",
+		.message = MSG_KAFKA_NO_PARAMETERS,
 	}, no_default = {
 		"min-insync", READING_VALUE, "{file} lacks the brokers' min.insync.replicas, which is usually 2",
 		.run = DESCRIBE_COMMAND,
-		.message = "[topic doesn't|topics don't] set min.insync.replicas, and this output lacks the brokers' setting: 1 is assumed; 'kafka-topics.sh --bootstrap-server HOST:9092 --describe' prints both",
+		.message = MSG_KAFKA_NO_MIN_INSYNC,
 	};
 
 	if (t->r->inv->options.in_file || (topic->has_configs && t->min_insync == MIN_INSYNC_OF_ALL))
@@ -636,7 +637,7 @@ static void doubt_min_insync(struct topics *t, const struct topic *topic)
 static void set_observer_system(struct reader *r, const struct topic *topic)
 {
 	static const struct doubt_form no_policy = {
-		"observers", READING_VALUE, "{file} doesn't show whether observers are promoted",
+		"observers", READING_VALUE, MSG_KAFKA_NO_POLICY,
 		.run = DESCRIBE_COMMAND,
 	};
 	struct found_service *s = &r->inv->services.at[topic->service];
@@ -741,8 +742,7 @@ static bool next_broker_id(struct reader *r, struct slice *ids, uint64_t *ret,
 	*ret_where = slice_trim(*ret_where);
 	if (slice_uint(*ret_where, ret))
 		return true;
-	report_error(r, *ret_where, "the number of a broker is expected, not '%.*s'",
-	             SLICE_ARGS(*ret_where));
+	report_error(r, *ret_where, MSG_KAFKA_BAD_BROKER_NUMBER, SLICE_ARGS(*ret_where));
 	return false;
 }
 
@@ -752,8 +752,7 @@ static void note_eligible_leaders(struct reader *r, struct slice eligible)
 	uint64_t id;
 
 	if (rest.len && cut_id(&rest, &id)) /* it can be "N/A" */
-		count_note(r, eligible, NOTE_SKIPPED,
-		           "[partition has|partitions have] eligible leaders beyond [its|their] Isr (Elr), which count for nothing here");
+		count_note(r, eligible, NOTE_SKIPPED, MSG_KAFKA_ELIGIBLE_LEADERS);
 }
 
 /* Adds what a partition shows about its topic: observers, and the most replicas in sync. */
@@ -805,8 +804,7 @@ static void add_described_replica(struct topics *t, struct described_partition *
 	if (leads || (p->has_leader && in_sync) || is_listed_as_online(d, id))
 		inv_set_flags(t->r, machine, FOUND_UP);
 	if (!in_sync && has_id(d->adding, id)) {
-		count_note(t->r, where, NOTE_SKIPPED,
-		           "[replica is|replicas are] being added and not in sync yet: skipped");
+		count_note(t->r, where, NOTE_SKIPPED, MSG_KAFKA_REPLICAS_BEING_ADDED);
 		return;
 	}
 	if (!p->has_leader || !in_sync)
@@ -897,7 +895,7 @@ static bool check_topics_complete(const struct topics *t)
 {
 	static const struct doubt_form filtered = {
 		"partitions", READING_MORE, "{file} has only some partitions", .run = DESCRIBE_COMMAND,
-		.message = "[topic has|topics have] only some of [its|their] partitions here, as filters such as --under-replicated-partitions print it: 'kafka-topics.sh --describe' without filters prints all",
+		.message = MSG_KAFKA_FILTERED_PARTITIONS,
 	};
 	bool complete = true;
 
@@ -906,8 +904,7 @@ static bool check_topics_complete(const struct topics *t)
 		if (!topic->where.at)
 			inv_doubt(t->r, t->r->text, &filtered);
 		else if (topic->seen < topic->expected)
-			report_truncated(t->r, topic->where,
-			                 "the topic '%s' has %llu partitions, but only %llu of them are here",
+			report_truncated(t->r, topic->where, MSG_KAFKA_PARTITIONS_MISSING,
 			                 t->r->inv->services.at[topic->service].name,
 			                 (unsigned long long)topic->expected, (unsigned long long)topic->seen);
 	}
@@ -940,22 +937,19 @@ static void read_describe(struct reader *r)
 		else if (known && d.partition.len && d.replicas.len && d.isr.at)
 			read_partition(&t, &d);
 		else if (!known && d.isr.at)
-			report_error(r, lines.line,
-			             "this belongs to the line above: write the output to a file");
+			report_error(r, lines.line, MSG_KAFKA_WRAPPED_LINE);
 		else if (!known) /* a command line without a prompt is a line of the output */
 			read_command_line(&t, lines.now);
 		else if (lines.line.at + lines.line.len == r->text.at + r->text.len)
-			report_truncated(r, lines.line, "the last line is incomplete");
+			report_truncated(r, lines.line, MSG_KAFKA_LAST_LINE_CUT);
 		else
-			report_error(r, lines.line,
-			             "a partition must have 'Partition', 'Replicas' and 'Isr' in one line");
+			report_error(r, lines.line, MSG_KAFKA_BAD_PARTITION);
 	}
 	bool lacks_all = t.all.len;
 	VEC_EACH(topic, &t.all)
 		lacks_all &= !topic->seen && topic->expected;
 	if (lacks_all) {
-		report_error(r, t.all.at[0].where,
-		             "these are topics without their partitions: 'kafka-topics.sh --bootstrap-server HOST:9092 --describe' prints both");
+		report_error(r, t.all.at[0].where, MSG_KAFKA_NO_PARTITIONS);
 	} else if (check_topics_complete(&t)) {
 		/* a broker that leads or is in sync under a leader has FOUND_UP, too, and counts as up */
 		VEC_EACH(machine, &t.maybe_down)
@@ -1151,7 +1145,7 @@ static void read_kcat_broker_line(struct reader *r, struct slice line)
 	if (id.len && slice_uint(id, &number) && slice_word(&rest, &host))
 		add_kcat_broker(r, number, host, id);
 	else
-		report_error(r, line, "a broker must have its number and its address");
+		report_error(r, line, MSG_KAFKA_BAD_BROKER);
 }
 
 /* Reads 'topic "orders" with 2 partitions:', without the first word. */
@@ -1162,7 +1156,7 @@ static void read_kcat_topic_line(struct topics *t, struct slice line)
 	cut_before_text(&rest, "\"");
 	t->topic = cut_before_text(&rest, "\" with ");
 	if (!t->topic.len) {
-		report_error(t->r, line, "a topic must have its name in quotes");
+		report_error(t->r, line, MSG_KAFKA_UNQUOTED_TOPIC);
 		return;
 	}
 	uint32_t number = find_or_add_topic(t, t->topic);
@@ -1184,8 +1178,7 @@ static void read_kcat_partition_line(struct topics *t, struct slice line)
 	t->leader = cut_before_text(&rest, ", replicas: ");
 	replicas = cut_before_text(&rest, ", isrs:");
 	if (!t->topic.len || !t->partition.len || !replicas.at) {
-		report_error(t->r, line,
-		             "a partition must have its leader, 'replicas' and 'isrs' in one line, below its topic");
+		report_error(t->r, line, MSG_KAFKA_BAD_KCAT_PARTITION);
 		return;
 	}
 	slice_word(&rest, &in_sync);

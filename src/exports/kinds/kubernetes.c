@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds/kubernetes_p.h"
@@ -242,17 +243,13 @@ static void add_pod_names(const struct kube_object *o, uint32_t pod)
 		inv_pod_name(r, pod, *address);
 }
 
-static const char other[] =
-	"[pod has|pods have] no workload that keeps data, and [is|are] skipped", unowned[] =
-	"[pod|pods] can belong to [a StatefulSet|StatefulSets], but this table doesn't show that: only [its node is|their nodes are] used; 'kubectl get pods -A -o json' has the [workload|workloads]";
-
 /* If other exports have shards, the pods are only needed to find the machines of these. */
 static void finish_pods(struct reader *r)
 {
 	if (r->inv->options.uses_all_pods)
-		withdraw_note(r, other);
+		withdraw_note(r, MSG_KUBERNETES_PODS_WITHOUT_DATA);
 	if (r->inv->shards.len)
-		withdraw_note(r, unowned);
+		withdraw_note(r, MSG_KUBERNETES_OWNER_UNKNOWN);
 }
 
 /* Returns whether a pod is a replica of a workload that is imported. */
@@ -307,13 +304,12 @@ static void add_pod(const struct kube_object *o)
 	kube_note_namespace(o->r, o->space);
 	if (slice_is_any(o->phase, "Succeeded|Failed") && !(wanted && comes_back(o))) {
 		if (wanted && has_operator(o) && slice_is(o->phase, "Failed") && has_known_system(o))
-			count_note(o->r, o->where, NOTE_SKIPPED,
-			           "[pod of an operator has|pods of operators have] failed, and [is|are] skipped: members that the system still counts need its own export");
+			count_note(o->r, o->where, NOTE_SKIPPED, MSG_KUBERNETES_FAILED_PODS);
 		return;
 	}
 	if (!o->on_node.len && (!wanted || o->r->topology)) {
 		add_pod_for_drains(o, NOTHING, false);
-		count_note(o->r, o->where, NOTE_SKIPPED, other);
+		count_note(o->r, o->where, NOTE_SKIPPED, MSG_KUBERNETES_PODS_WITHOUT_DATA);
 		return;
 	}
 	/* a pod on no node counts as a machine that is down */
@@ -326,7 +322,7 @@ static void add_pod(const struct kube_object *o)
 	if (wanted)
 		service = add_pod_as_member(o, in_set ? workload_of(o) : (struct slice){0}, node, pod);
 	else
-		count_note(o->r, o->where, NOTE_SKIPPED, other);
+		count_note(o->r, o->where, NOTE_SKIPPED, MSG_KUBERNETES_PODS_WITHOUT_DATA);
 	add_pod_names(o, inv_pod(o->r, node, service));
 }
 
@@ -419,7 +415,7 @@ static void read_object(struct jr *j, void *target)
 static void read_objects(struct reader *r)
 {
 	static const struct doubt_form pages = {
-		"pages", READING_MORE, "{file} is one page of its list", .run = "kubectl get nodes,pods -A -o json",
+		"pages", READING_MORE, MSG_KUBERNETES_PAGES, .run = "kubectl get nodes,pods -A -o json",
 	};
 	bool whole = !r->endless;
 	struct slice next = {0};
@@ -437,8 +433,7 @@ static void read_objects(struct reader *r)
 	if (next.len) /* a last page looks like a whole list, of this or another resource */
 		inv_doubt(r, next, &pages);
 	if (!whole)
-		report_truncated(r, slice_between(r->json->at, r->json->end),
-		                 "the text ends before 'kind', which follows its items");
+		report_truncated(r, slice_between(r->json->at, r->json->end), MSG_KUBERNETES_LIST_CUT);
 }
 
 /* Reads a single object, as printed by "kubectl get node w1". */
@@ -510,7 +505,7 @@ static void read_table_of_pods(struct reader *r)
 		bool numbered = slice_find(cells[POD_NAME], "-") &&
 		                cell_is_number(slice_after_last(cells[POD_NAME], '-'));
 		if (!r->topology && numbered)
-			count_note(r, cells[POD_NAME], NOTE_SKIPPED, unowned);
+			count_note(r, cells[POD_NAME], NOTE_SKIPPED, MSG_KUBERNETES_OWNER_UNKNOWN);
 		if (!is_none(cells[POD_ADDRESS]))
 			inv_pod_name(r, pod, cells[POD_ADDRESS]);
 	}

@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 
 #define BUDGETS_COMMAND "kubectl get poddisruptionbudgets -A"
@@ -338,7 +339,7 @@ static void state_overlap(const struct kube_budgets *b, const struct kube_budget
 void kube_match_budgets(struct kube_budgets *b)
 {
 	static const struct doubt_form too_many = {
-		"budgets", READING_MORE, "there are too many disruption budgets and labels to compare them",
+		"budgets", READING_MORE, MSG_KUBERNETES_TOO_MANY,
 		.fix = "export fewer namespaces",
 	};
 

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/sort.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
@@ -189,7 +190,7 @@ static bool is_unclear(const struct listed_pod *m)
 static void set_node_states(struct reader *r, struct kubernetes *all)
 {
 	static const struct doubt_form unclear = {
-		"pod-states", READING_STATE, "{file} doesn't show whether the pods on {machines} are ready",
+		"pod-states", READING_STATE, MSG_KUBERNETES_UNCLEAR,
 		.run = PODS_COMMAND,
 	};
 	CLEANUP(free_pointer) bool *is_doubted = xcalloc(r->inv->machines.len + 1, sizeof(*is_doubted));
@@ -242,7 +243,7 @@ static struct kube_set infer_set(const struct pod_set *w)
 static void add_missing_pod(const struct pod_set *w, struct slice name, bool is_certain)
 {
 	static const struct doubt_form gap = {
-		"missing-pods", READING_STATE, "the numbers of pods show {machines}, which {file} lacks",
+		"missing-pods", READING_STATE, MSG_KUBERNETES_GAP,
 		.run = SETS_COMMAND, .starts_down = true,
 	};
 	struct slice where = w->pods->pod.where;
@@ -426,7 +427,7 @@ static const struct kube_member *find_leader(const struct pod_set *w)
 static void doubt_leader(const struct pod_set *w)
 {
 	const struct doubt_form form = {
-		.reading = READING_VALUE, .text = "no label shows which pod of {detail} leads",
+		.reading = READING_VALUE, .text = MSG_KUBERNETES_LEADER_UNKNOWN,
 		.run = "patronictl list -f json",
 	};
 	static const struct doubt_form leaders = {
@@ -481,7 +482,7 @@ static void check_budgets(const struct kubernetes *all)
 static void check_sets_without_pods(const struct kubernetes *all)
 {
 	static const struct doubt_form no_pods = {
-		"pods", READING_MORE, "no output has the pods of the StatefulSet '{detail}'", .run = PODS_COMMAND,
+		"pods", READING_MORE, MSG_KUBERNETES_NO_PODS, .run = PODS_COMMAND,
 	};
 
 	VEC_EACH(s, &all->sets)
@@ -660,8 +661,7 @@ static void remove_repeated_pods(struct kubernetes *all)
 		if (!last || compare_members(last, m))
 			all->members.at[kept++] = *m;
 		else if (m->pod.node != last->pod.node)
-			report_error(m->r, m->pod.where, "the pod '%.*s' is on another node in another export",
-			             SLICE_ARGS(m->pod.name));
+			report_error(m->r, m->pod.where, MSG_KUBERNETES_POD_MOVED, SLICE_ARGS(m->pod.name));
 		else if (m->pod.state == SEEN_DOWN)
 			last->pod.state = SEEN_DOWN;
 	}

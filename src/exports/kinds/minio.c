@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
@@ -104,14 +105,14 @@ static const struct doubt_form no_set = {
 	.id = "sets", .reading = READING_MORE,
 	.text = "offline [drive doesn't|drives don't] say which [set it is|sets they are] in",
 	.fix = "ask again when all servers are online",
-	.message = "offline [drive doesn't|drives don't] say which [set it is|sets they are] in, so [its set is|these sets are] imported without [it|them]",
+	.message = MSG_MINIO_DRIVE_WITHOUT_SET,
 }, not_listed = {
 	.id = "drives", .reading = READING_MORE, .text = "[drive is|drives are] counted but not listed",
 	.run = "mc admin info --json ALIAS",
-	.message = "[drive is|drives are] counted but not listed, so [its set is|their sets are] imported without [it|them]",
+	.message = MSG_MINIO_DRIVES_MISSING,
 }, other_state = {
 	.id = "errors", .reading = READING_STATE, .starts_down = true,
-	.text = "{machines} [has|have] the unknown state '{detail}' in {file}",
+	.text = MSG_UNKNOWN_STATE,
 };
 
 /* In place of a state, a drive can have the text of an error. */
@@ -219,7 +220,7 @@ static void read_minio_server(struct jr *j, void *target)
 static void set_data_drives(const struct minio_info *info)
 {
 	static const struct doubt_form no_parity = {
-		.id = "parity", .reading = READING_VALUE, .text = "{file} lacks the parity of the sets",
+		.id = "parity", .reading = READING_VALUE, .text = MSG_MINIO_NO_PARITY,
 		.run = "mc admin info --json ALIAS",
 	};
 	struct reader *r = info->r;
@@ -263,7 +264,7 @@ static void read_site(struct jr *j, void *target)
 {
 	static const struct doubt_form no_states = {
 		.id = "sites", .reading = READING_STATE,
-		.text = "{file} doesn't show whether {machines} [is|are] up",
+		.text = MSG_MINIO_NO_STATES,
 		.fix = "see 'mc admin replicate status ALIAS'",
 	};
 	struct reader *r = target;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -130,8 +131,7 @@ static void add_mongo_replica(const struct mongo_member *m, uint32_t shard, unsi
 	if (slice_begins(m->state, "STARTUP") || slice_is_any(m->state, "RECOVERING|ROLLBACK"))
 		inv_mark_lagging(r);
 	if (only_votes(m))
-		count_note(r, m->where, NOTE_GUESSED,
-		           "delayed [member votes|members vote], but [confirms|confirm] writes too late: [it counts as an arbiter|they count as arbiters]");
+		count_note(r, m->where, NOTE_GUESSED, MSG_MONGODB_DELAYED_VOTER);
 	if (r->topology)
 		return;
 	mark_member(r, m->set->is_status ? &mongodb->in_status : &mongodb->configured, shard, machine);
@@ -240,8 +240,7 @@ static void read_status_member(struct jr *j, void *target)
 	m.arbiter = slice_is(m.state, "ARBITER");
 	m.priority = slice_of(slice_is(m.state, "PRIMARY") ? "2" : "1");
 	if (slice_is(m.state, "REMOVED"))
-		count_note(m.set->r, m.where, NOTE_SKIPPED,
-		           "[member was|members were] removed from the replica set: skipped");
+		count_note(m.set->r, m.where, NOTE_SKIPPED, MSG_MONGODB_REMOVED_MEMBER);
 	else
 		add_valid_member(j, &m);
 }
@@ -309,9 +308,9 @@ static void check_configured(struct reader *r, const struct mongodb *mongodb)
 	static const char run[] = "mongosh --quiet --eval 'EJSON.stringify(rs.conf())'";
 	static const struct doubt_form not_configured = {
 		"configuration", READING_MORE, "rs.conf() lacks [a member|members] of rs.status()", .run = run,
-		.message = "[member|members] of rs.status() [is|are] missing in rs.conf(): export both again",
+		.message = MSG_MONGODB_CONFIG_DIFFERS,
 	}, unknown_votes = {
-		"votes", READING_MORE, "some members don't vote, and rs.status() doesn't show which", .run = run,
+		"votes", READING_MORE, MSG_MONGODB_UNKNOWN_VOTES, .run = run,
 	};
 
 	for (const struct marked_member *m = mongodb->in_status; m; m = m->next) {

@@ -2,6 +2,7 @@
  * mysql - reads the members of Group Replication, from performance_schema or from MySQL Shell.
  * The latter also lists expelled members and asynchronous replicas.
  */
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -72,8 +73,7 @@ static void read_member_rows(struct reader *r)
 		             role = t.row.cells[ROW_ROLE];
 
 		if (!host.len || slice_is(host, "NULL")) {
-			report_error(r, t.row.line,
-			             "Group Replication is not running on this server: ask another member");
+			report_error(r, t.row.line, MSG_MYSQL_NOT_RUNNING);
 			continue;
 		}
 		if (!n++ && slice_is_any(t.row.cells[ROW_STATE], "OFFLINE|ERROR"))
@@ -86,8 +86,7 @@ static void read_member_rows(struct reader *r)
 		rows->has_primary |= slice_is(role, "PRIMARY");
 	}
 	if (n == 1 && outsider.at && !t.single)
-		report_error(r, outsider,
-		             "this server is outside of the group, and lists only itself: ask another member");
+		report_error(r, outsider, MSG_MYSQL_OUTSIDE_GROUP);
 	if (!t.has[ROW_STATE])
 		inv_lacks_states(r);
 	r->inv->shards.at[rows->shard - 1].enough =

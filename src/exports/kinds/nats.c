@@ -6,6 +6,7 @@
  * of a server is therefore found by comparing the replies. The leader of the meta group lists all
  * servers.
  */
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -253,7 +254,7 @@ static const struct doubt_form unnamed_replicas = {
 }, unasked_servers = {
 	.id = "servers", .reading = READING_MORE, .run = JSZ_COMMAND ", for each server",
 	.text = "a server lists only the streams that it has, and some weren't asked",
-	.message = "a server lists only the streams that it has: also import /jsz of the others",
+	.message = MSG_NATS_ONE_SERVER,
 };
 
 static uint32_t add_server(struct nats_reply *reply, struct slice name, struct slice where)

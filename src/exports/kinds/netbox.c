@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -77,11 +78,9 @@ static bool is_in_state(const struct device *d, const char *state)
 static void add_valid_device(struct devices *devices, const struct device *d)
 {
 	if (!d->name.len) {
-		count_note(devices->r, d->where, NOTE_SKIPPED,
-		           "[device has|devices have] no name, and [is|are] skipped");
+		count_note(devices->r, d->where, NOTE_SKIPPED, MSG_NETBOX_NAMELESS_DEVICE);
 	} else if (is_in_state(d, "planned") || is_in_state(d, "inventory")) {
-		count_note(devices->r, d->where, NOTE_SKIPPED,
-		           "[device is|devices are] planned or in stock, and [is|are] skipped");
+		count_note(devices->r, d->where, NOTE_SKIPPED, MSG_NETBOX_PLANNED_DEVICE);
 	} else {
 		table_count(&devices->names, slice_hash(d->name));
 		vec_push(&devices->all, *d);
@@ -119,8 +118,7 @@ static uint32_t add_machine_by_location(struct devices *devices, const struct de
 	uint32_t machine = inv_machine(r, slice_of(sb_to_arena(&key, &r->inv->arena)), d->where);
 	r->inv->machines.at[machine].unconfirmed_name = inv_copy_text(r, d->name);
 	inv_add_alias(r, machine, d->name);
-	count_note(r, d->where, NOTE_GUESSED,
-	           "[device has|devices have] the [name|names] of [another one|others], so other exports can't refer to [it|them] by name");
+	count_note(r, d->where, NOTE_GUESSED, MSG_NETBOX_DUPLICATE_NAME);
 	return machine;
 }
 
@@ -349,7 +347,7 @@ static void read_device_table(struct reader *r)
 	csv_begin(&c, slice_between(lines.now.at, lines.end), find_device_separator(lines.now),
 	          &r->inv->arena);
 	if (!csv_next(&c) || !has_device_headings(&c)) {
-		report_error(r, r->text, "no row names the columns Name, Status, Site and Rack");
+		report_error(r, r->text, MSG_NETBOX_NO_HEADINGS);
 		c.at = c.end;
 	}
 	size_t name = csv_column(&c, "Name"), state = csv_column(&c, "Status"),
@@ -369,10 +367,9 @@ static void read_device_table(struct reader *r)
 				.address = csv_cell(&c, address), .where = c.row,
 			});
 		else if (c.at == c.end && c.cells.len > 1)
-			report_truncated(r, c.row, "the last row is not complete");
+			report_truncated(r, c.row, MSG_NETBOX_LAST_ROW_CUT);
 		else if (c.cells.len > 1) /* otherwise a prompt or the end of a fence */
-			report_error(r, c.row, "this row has %zu cells, and the header %zu", c.cells.len,
-			             columns);
+			report_error(r, c.row, MSG_CSV_ROW_CELLS, c.cells.len, columns);
 	}
 	finish_devices(&devices);
 }

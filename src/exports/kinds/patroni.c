@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -219,14 +220,11 @@ static void count_cluster_notes(struct patroni_list *list)
 {
 	struct reader *r = list->r;
 
-	count_note(r, r->text, NOTE_GUESSED,
-	           "a member that fails disappears from this list after the 'ttl' (default: 30 s): check that all are in it");
+	count_note(r, r->text, NOTE_GUESSED, MSG_PATRONI_MEMBERS_DISAPPEAR);
 	if (has_member_with_role(list, "standby leader"))
-		count_note(r, r->text, NOTE_GUESSED,
-		           "this is a standby cluster, and its primary cluster is missing");
+		count_note(r, r->text, NOTE_GUESSED, MSG_PATRONI_STANDBY_CLUSTER);
 	if (list->paused)
-		count_note(r, r->text, NOTE_GUESSED,
-		           "maintenance mode is on: Patroni fails over only after 'patronictl resume'");
+		count_note(r, r->text, NOTE_GUESSED, MSG_PATRONI_MAINTENANCE_MODE);
 }
 
 /* The synchronous standbys of a cluster. If it has any, only these are promoted automatically. */
@@ -248,7 +246,7 @@ static enum role role_of_patroni_member(const struct patroni_member *m,
 static void check_role(const struct patroni_list *list, const struct patroni_member *m)
 {
 	static const struct doubt_form unknown_role = {
-		"role", READING_MORE, "[member has|members have] the unknown role '{detail}' in {file}",
+		"role", READING_MORE, MSG_PATRONI_UNKNOWN_ROLE,
 		.run = "patronictl list -f json",
 	};
 	struct reader *r = list->r;
@@ -283,8 +281,7 @@ static void add_patroni_replica(struct patroni_list *list, const struct patroni_
 		inv_mark_lagging(r);
 		if (is_far_behind(list, m->lag) && slice_uint(m->lag, &lag))
 			inv_set_lag(r, machine, list->in_bytes ? in_megabytes(lag) : lag, "MB");
-		count_note(r, m->where, NOTE_GUESSED,
-		           "[standby is|standbys are] too far behind to replace the leader (Patroni's default for maximum_lag_on_failover is 1 MB)");
+		count_note(r, m->where, NOTE_GUESSED, MSG_PATRONI_STANDBY_BEHIND);
 	}
 }
 

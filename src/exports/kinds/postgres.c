@@ -5,6 +5,7 @@
  * the server that a standby follows. Neither has the name of the server itself, so the query of
  * `--how` adds it.
  */
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -91,8 +92,7 @@ static void read_replication(struct reader *r)
 		r->inv->work->mentions++;
 		if (slice_is(row.state, "backup") ||
 		    slice_is_any(row.name, "pg_basebackup|pg_receivewal|pg_receivexlog|barman_receive_wal")) {
-			count_note(r, t.row.line, NOTE_SKIPPED,
-			           "[connection is a backup|connections are backups], and [is|are] skipped");
+			count_note(r, t.row.line, NOTE_SKIPPED, MSG_POSTGRES_BACKUP_CONNECTION);
 			row.name = row.address = row.host = (struct slice){0};
 		}
 		if (t.has[SERVER_RECOVERY] && !is_recovery(row.recovery))
@@ -260,7 +260,7 @@ static void set_synchronous(struct reader *r, uint32_t shard, struct synchrony s
 	static const struct doubt_form unknown_quorum = {
 		"quorum", READING_VALUE, "{file} doesn't show for how many standbys a commit waits",
 		.run = "psql -xAc 'SHOW synchronous_standby_names'", .fix = ASK_AGAIN,
-		.message = "commits wait for any of the synchronous standbys: one is enough unless 'copies' says more",
+		.message = MSG_POSTGRES_ANY_STANDBY,
 	};
 	uint32_t service = r->inv->shards.at[shard].service;
 
@@ -284,8 +284,7 @@ static uint32_t add_postgres_machine(struct reader *r, const struct postgres_ser
 	uint32_t machine = inv_machine(r, name, s->where);
 
 	if (!s->name.len && !s->address.len)
-		count_note(r, s->where, NOTE_GUESSED,
-		           "the primary is called 'primary', because pg_stat_replication doesn't have its name");
+		count_note(r, s->where, NOTE_GUESSED, MSG_POSTGRES_NAMELESS_PRIMARY);
 	inv_set_host(r, machine, s->address.len ? s->address : name);
 	if (s->replied)
 		inv_set_flags(r, machine, FOUND_UP);
@@ -327,7 +326,7 @@ static void check_sync_state(struct reader *r, uint32_t machine, const struct po
                              const struct postgres_server *primary)
 {
 	static const struct doubt_form hidden = {
-		"sync-state", READING_MORE, "{file} doesn't show whether commits wait for {machines}",
+		"sync-state", READING_MORE, MSG_POSTGRES_HIDDEN,
 		.fix = ASK_AGAIN ", as a user with the role pg_monitor",
 	};
 
@@ -350,7 +349,7 @@ static void join_servers(struct reader *r)
 	static const struct doubt_form second_primary = {
 		"primaries", READING_MORE, "several servers are no standbys",
 		.fix = "import the servers of one cluster at a time",
-		.message = "[other server is|other servers are] no standby either: if [it was|they were] a primary of this cluster, [its|their] data is another one",
+		.message = MSG_POSTGRES_OTHER_PRIMARY,
 	};
 	struct postgres *postgres = inv_kind_memory(r, sizeof(*postgres));
 	CLEANUP(vec_release) server_list all = {0};

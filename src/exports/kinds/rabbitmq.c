@@ -4,6 +4,7 @@
  * Quorum queues and streams have a replica on each member. A classic queue is on one node. Queues
  * that are deleted with their clients are skipped, because their data is not durable.
  */
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -13,10 +14,10 @@
 
 static const struct doubt_form no_members = {
 	"members", READING_MORE, "{file} lacks the members of some queues", .run = QUEUES_COMMAND,
-	.message = "[queue is|queues are] listed without [its|their] members, perhaps because they are down: skipped",
+	.message = MSG_RABBITMQ_NO_MEMBERS,
 }, no_node = {
 	"classic", READING_MORE, "{file} lacks the nodes of some classic queues", .run = QUEUES_COMMAND,
-	.message = "classic [queue is|queues are] listed without [its node|their nodes]: skipped; /api/queues has the nodes",
+	.message = MSG_RABBITMQ_NO_NODE,
 };
 
 /* ---- queues ---- */
@@ -27,7 +28,7 @@ static uint32_t find_rabbit_node(struct reader *r, struct slice name, struct sli
 	uint32_t machine = inv_machine(r, name, where);
 
 	if (!host.at || slice_find(name, " ") || slice_find(name, "["))
-		report_error(r, where, "the name of a node is expected, not '%.*s'", SLICE_ARGS(name));
+		report_error(r, where, MSG_RABBITMQ_BAD_NODE_NAME, SLICE_ARGS(name));
 	inv_set_flags(r, machine, FOUND_HOSTNAME);
 	inv_set_host(r, machine, host);
 	return machine;
@@ -149,11 +150,9 @@ static void add_classic_queue(const struct text_table *t, struct slice host)
 
 	if (slice_is(cells[QUEUE_DURABLE], "false") || slice_is(cells[QUEUE_EXCLUSIVE], "true") ||
 	    slice_is(cells[QUEUE_AUTO_DELETE], "true")) {
-		count_note(r, where, NOTE_SKIPPED,
-		           "[queue ends|queues end] with [its node|their nodes] or [its|their] clients: skipped");
+		count_note(r, where, NOTE_SKIPPED, MSG_RABBITMQ_TRANSIENT_QUEUE);
 	} else if (cells[QUEUE_MIRRORS].len) {
-		count_note(r, where, NOTE_SKIPPED,
-		           "classic [queue has|queues have] mirrors, which RabbitMQ 4.0 removed: skipped");
+		count_note(r, where, NOTE_SKIPPED, MSG_RABBITMQ_MIRRORED_QUEUE);
 	} else if (!node.len) {
 		inv_doubt(r, where, &no_node);
 	} else {
@@ -209,10 +208,10 @@ static void check_virtual_hosts(struct reader *r)
 {
 	static const char list[] = "rabbitmqctl list_vhosts";
 	static const struct doubt_form missing = {
-		"vhosts", READING_MORE, "no output has the queues of the virtual host '{detail}'",
+		"vhosts", READING_MORE, MSG_RABBITMQ_MISSING,
 		.run = "rabbitmqctl list_queues -p VHOST name type leader members online pid",
 	}, others = {
-		"vhosts", READING_MORE, "no output shows which virtual hosts there are besides '{detail}'",
+		"vhosts", READING_MORE, MSG_RABBITMQ_OTHERS,
 		.run = list,
 	}, only_default = {
 		"vhosts", READING_NONE, "virtual hosts other than '/' are missing, if there are any",
@@ -302,7 +301,7 @@ static uint64_t read_queues(struct reader *r, struct slice host)
 		if (t.row.cells[QUEUE_HOST].len)
 			find_virtual_host(r, t.row.cells[QUEUE_HOST])->has_queues = true;
 		if (!t.row.cells[QUEUE_NAME].len)
-			report_error(r, t.row.line, "a queue must have a name");
+			report_error(r, t.row.line, MSG_RABBITMQ_NAMELESS_QUEUE);
 		else if (!any && slice_is_any(type, "quorum|stream"))
 			inv_doubt(r, t.row.line, &no_members);
 		else if (!any || slice_is(type, "classic"))
@@ -385,7 +384,7 @@ static void read_queue_json(struct reader *r)
 {
 	static const struct doubt_form pages = {
 		"pages", READING_MORE, "{file} is one page of the queues", .run = QUEUES_COMMAND,
-		.message = "this is only one page of the queue list: import all pages together",
+		.message = MSG_RABBITMQ_ONE_PAGE,
 	};
 	struct list_page page = {.rows = read_queues(r, (struct slice){0})};
 	uint64_t number = 1, count = 1;
@@ -401,9 +400,6 @@ static void read_queue_json(struct reader *r)
 }
 
 /* ---- nodes ---- */
-
-static const char parted[] =
-	"[node|nodes] can't reach others, so the network is partitioned: nodes on the other side count as down";
 
 /* Returns whether every list of nodes that has this one shows it as running. */
 static bool is_rabbit_node_up(const struct reader *r, uint32_t machine)
@@ -485,7 +481,7 @@ static void read_cluster_status(struct reader *r)
 		unsigned flags = 0;
 		if (jr_key_is(r->json, "partitions")) {
 			for (unsigned all = jr_enter(r->json, JR_OBJECT); jr_more(r->json, all);)
-				count_note(r, r->json->token, NOTE_GUESSED, parted);
+				count_note(r, r->json->token, NOTE_GUESSED, MSG_RABBITMQ_UNREACHABLE_NODES);
 			continue;
 		}
 		if (jr_key_is(r->json, "versions")) {
@@ -520,7 +516,7 @@ static void read_cluster_status_lines(struct reader *r)
 		else if (slice_is(line, "Running Nodes"))
 			flags = FOUND_UP;
 		else if (slice_find(line, " cannot communicate with "))
-			count_note(r, line, NOTE_GUESSED, parted);
+			count_note(r, line, NOTE_GUESSED, MSG_RABBITMQ_UNREACHABLE_NODES);
 		else if (flags && slice_word(&rest, &name) && !rest.len && is_rabbit_node_name(name))
 			add_rabbit_node(r, name, name, flags);
 		else if (line.len)
@@ -540,8 +536,7 @@ static void read_api_node(struct jr *j, void *target)
 	jr_read(j, target, {"name", .text = &name}, {"running", .text = &running},
 	        {"partitions[]", .texts = &partitions}, {"applications[]", .call = read_application});
 	if (partitions.len)
-		count_note(target, where, NOTE_GUESSED,
-		           "[node reports|nodes report] a network partition: until one side is restarted, messages can differ between both");
+		count_note(target, where, NOTE_GUESSED, MSG_RABBITMQ_PARTITION);
 	if (!name.len) {
 		jr_fail(j, where, "a node must have 'name'");
 		return;

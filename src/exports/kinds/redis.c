@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
@@ -171,10 +172,10 @@ static void set_node_state(struct reader *r, const struct redis_node *n, bool ma
 	                  run[] = "redis-cli -h HOST CLUSTER NODES";
 	static const struct doubt_form suspected = {
 		"suspected", READING_STATE, text, run, .code = NOTE_GUESSED,
-		.message = "[node doesn't|nodes don't] answer another one (fail?), and the majority of masters hasn't confirmed it: [it counts|they count] as up",
+		.message = MSG_REDIS_SUSPECTED,
 	}, unconfirmed = {
 		"unconfirmed", READING_STATE, text, run, .starts_down = true,
-		.message = "[node doesn't|nodes don't] answer (fail?), nor does a majority of masters that could confirm it: [it counts|they count] as down; CLUSTER NODES of another node shows whether only this one is cut off",
+		.message = MSG_REDIS_NO_MAJORITY,
 	}, disconnected = {"disconnected", READING_STATE, text, run, .code = NOTE_GUESSED};
 
 	if (has_flag(n, "fail?"))
@@ -214,8 +215,7 @@ static void add_redis_replica(const struct redis_view *view, struct redis_node *
 	bool has_slots = master && is_voter(master);
 
 	if (!has_slots && (!has_flag(n, "fail") || has_flag(n, "noaddr"))) {
-		count_note(view->r, n->where, NOTE_SKIPPED,
-		           "[node has|nodes have] no slots and [replicates|replicate] no master that has any: skipped");
+		count_note(view->r, n->where, NOTE_SKIPPED, MSG_REDIS_NO_SLOTS);
 		return;
 	}
 	n->machine = machine_of_redis_node(view->r, n);
@@ -320,8 +320,7 @@ static void read_cluster_nodes(struct reader *r)
 			table_add(&view.index, slice_hash(node.id), (uint32_t)view.all.len);
 			vec_push(&view.all, node);
 		} else if (is_node_id(first_word(&rest))) {
-			report_error(r, line,
-			             "a node must have its ID, address, flags, master and link in one line");
+			report_error(r, line, MSG_REDIS_BAD_NODE);
 		}
 	}
 	finish_view(&view);
@@ -405,13 +404,12 @@ static void add_sentinel_row(struct reader *own, const struct slice *cells, stru
 	struct slice flags = cells[CELL_FLAGS], host = cells[CELL_MASTER_HOST];
 
 	if (slice_list_has(flags, ',', "sentinel")) {
-		count_note(own, where, NOTE_SKIPPED,
-		           "[sentinel is|sentinels are] skipped, because the list lacks the one that printed it: add all as a service, with 'needs: {sentinels: freeze}'");
+		count_note(own, where, NOTE_SKIPPED, MSG_REDIS_SENTINEL_SKIPPED);
 		return;
 	}
 	if (!cells[CELL_IP].len || redis->rows++ == MAX_ROWS) {
-		report_error(own, where, cells[CELL_IP].len ? "more than %u rows" : "a row has no address",
-		             MAX_ROWS);
+		report_error(own, where,
+		             cells[CELL_IP].len ? MSG_REDIS_TOO_MANY_ROWS : MSG_REDIS_NO_ADDRESS, MAX_ROWS);
 		return;
 	}
 	struct sentinel_row *row = arena_alloc(&own->inv->arena, sizeof(*row));
@@ -475,7 +473,7 @@ static void read_sentinel_text(struct reader *r)
 		if (!c || !lines_next(&lines))
 			continue;
 		if (!begins && !where.at) { /* without a gap, its first lines look like those of others */
-			report_error(r, line, "the first lines are missing: save this output in a file of its own");
+			report_error(r, line, MSG_REDIS_FIRST_LINES_MISSING);
 			return;
 		}
 		if (begins && where.at) {
@@ -532,7 +530,7 @@ static void add_sentinel_replica(const struct redis *redis, struct sentinel_row 
 	static const struct doubt_form no_primary = {
 		"primaries", READING_MORE, "no output has the primary of a replica in {file}",
 		.run = "redis-cli -h HOST -p 26379 SENTINEL MASTERS",
-		.message = "[replica has an|replicas have] unknown [primary|primaries], and [is|are] skipped: add the output of SENTINEL MASTERS",
+		.message = MSG_REDIS_UNKNOWN_PRIMARY,
 	};
 	const struct sentinel_row *primary = redis->last;
 	const struct inventory *inv = row->r->inv;
@@ -582,7 +580,7 @@ static void count_replicas(const struct redis *redis, const struct sentinel_row 
 	static const struct doubt_form unlisted = {
 		"replicas", READING_MORE, "{file} counts replicas that no output lists",
 		.run = "redis-cli -h HOST -p 26379 SENTINEL REPLICAS NAME",
-		.message = "[primary has|primaries have] replicas that no export lists: add the output of SENTINEL REPLICAS",
+		.message = MSG_REDIS_REPLICAS_MISSING,
 	};
 	uint64_t listed = 0;
 

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
@@ -103,8 +104,7 @@ static void read_stores(struct reader *r)
 		       available = read_disk_size(r, s->available, false);
 		inv_set_disk(r, machine, capacity, disk_use(r, capacity, available, s->available));
 		if (slice_is(s->state, "Offline") && !down)
-			count_note(r, s->where, NOTE_GUESSED,
-			           "[store is|stores are] being removed (Offline), and [counts|count] as up until [it is|they are] gone");
+			count_note(r, s->where, NOTE_GUESSED, MSG_TIKV_STORE_LEAVING);
 	}
 }
 
@@ -225,8 +225,8 @@ static void read_pd_members(struct reader *r)
 {
 	static const struct doubt_form no_states = {
 		.id = "pd-states", .reading = READING_STATE, .run = "pd-ctl health",
-		.text = "no output has the [state|states] of {machines}",
-		.message = "members of PD that were down can count as up; this shows their states: pd-ctl health",
+		.text = MSG_NO_STATE_ANYWHERE,
+		.message = MSG_TIKV_PD_STATES_MISSING,
 	};
 	struct pd_members members = {0};
 	bool health = !strcmp(r->shape->name, "health");

@@ -6,6 +6,7 @@
  */
 #include <inttypes.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -39,7 +40,7 @@ static struct server_state *find_server(struct reader *r, struct slice line, uin
 	while (i < z->nservers && z->servers[i].id != id)
 		i++;
 	if (i == MAX_SERVERS) {
-		report_error(r, line, "more than %u servers", MAX_SERVERS);
+		report_error(r, line, MSG_ZOOKEEPER_TOO_MANY_SERVERS, MAX_SERVERS);
 		return NULL;
 	}
 	if (i == z->nservers)
@@ -72,7 +73,7 @@ static void find_servers_down(struct reader *r)
 		.text = "{machines} [has|have] no reply among those to 'conf'",
 	}, one_reply = {
 		.id = "replies", .reading = READING_STATE, .text = "only one server replied",
-		.message = "only one server replied, and the others count as up: add the replies of all servers to 'conf'",
+		.message = MSG_ZOOKEEPER_ONE_REPLY,
 	};
 	struct zookeeper *z = inv_kind_memory(r, sizeof(*z));
 	size_t listed = 0;
@@ -136,12 +137,11 @@ static void read_servers(struct reader *r)
 				server->replied = true;
 			has_states = true;
 		} else if (slice_begins(line, "group.") || slice_begins(line, "weight.")) {
-			count_note(r, line, NOTE_SKIPPED,
-			           "the servers have groups or weights, which are skipped: see 'faultline systems zookeeper-hierarchical'");
+			count_note(r, line, NOTE_SKIPPED, MSG_ZOOKEEPER_WEIGHTS_SKIPPED);
 		} else if (read_server_line(line, &s)) {
 			add_server(r, shard, &s, line);
 		} else if (slice_begins(line, "server.")) {
-			report_error(r, line, "a server must have an ID, an address and a port");
+			report_error(r, line, MSG_ZOOKEEPER_BAD_SERVER);
 		}
 	}
 	if (!has_states)

@@ -1,6 +1,7 @@
 /* apply_system - combines what a service sets with the fields and parameters of its system */
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
 
@@ -10,8 +11,7 @@ static void report_shards(struct loader *l, const struct service_draft *draft)
 {
 	const struct scalar *shards = &draft->shards;
 	const char *text = shown(l, shards->text);
-	struct diag *d = error_at(l, WRONG_TYPE, shards->pos,
-	                          "'shards' requires a mapping from names to replicas, not '%s'", text);
+	struct diag *d = error_at(l, WRONG_TYPE, shards->pos, MSG_SHARDS_NOT_MAPPING, text);
 
 	if (!is_whole_number(shards->text))
 		return;
@@ -111,10 +111,8 @@ static void check_counted_levels(struct loader *l, const parameter_list *params,
 			s->sem.copies = s->usual_copies = (struct copies){0};
 			return;
 		}
-		struct diag *d = error_at(l, CLASHING_KEYS, p->value.pos,
-		                          "'%s' is less than the number of replicas, but a quorum counts "
-		                          "votes by %s", shown(l, p->written),
-		                          l->builder.model->levels[level - 1]);
+		struct diag *d = error_at(l, CLASHING_KEYS, p->value.pos, MSG_COPIES_WITH_SCOPED_QUORUM,
+		                          shown(l, p->written), l->builder.model->levels[level - 1]);
 		add_hint(l, d, "list the replicas of each shard under 'shards'");
 		return;
 	}

@@ -6,6 +6,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/assumed_setting.h"
 
@@ -163,8 +164,8 @@ static void report_value(struct loader *l, const struct parameter *p)
 			sb_addf(&all, "%s%s", all.len ? ", " : "", p->premise->expect.at[i]);
 	for (uint32_t i = 0; i < p->premise->other.n; i++)
 		sb_addf(&all, ", %s", *p->premise->other.at[i] ? p->premise->other.at[i] : "''");
-	struct diag *d = error_at(l, BAD_CHOICE, p->value.pos, "'%s' is not a valid value for '%s'",
-	                          shown(l, p->value.text), shown(l, p->written));
+	struct diag *d = error_at(l, BAD_CHOICE, p->value.pos, MSG_BAD_CHOICE, shown(l, p->value.text),
+	                          shown(l, p->written));
 	add_hint(l, d, "possible are: %s", shown(l, sb_text(&all)));
 }
 
@@ -191,8 +192,7 @@ static void apply_consequence(struct loader *l, parameter_list *params, struct l
 		}
 	struct parameter *p = find_parameter(params, c->name);
 	if (!p && strcmp(c->name, other_system) != 0)
-		error_at(l, UNKNOWN_PARAMETER, by->premise->text.pos,
-		         "'else' can't set '%s': it sets parameters, and fields with a single value", shown(l, c->name));
+		error_at(l, UNKNOWN_PARAMETER, by->premise->text.pos, MSG_ELSE_KEY, shown(l, c->name));
 	else if (p && !p->is_set)
 		p->value = value;
 }

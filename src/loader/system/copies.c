@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
 
@@ -44,8 +45,7 @@ static bool read_factor(struct loader *l, const parameter_list *params, const pa
 		ret->n = (uint32_t)strtoul(p->value.text, NULL, 10);
 	if (ret->n)
 		return true;
-	struct diag *d = error_at(l, BAD_NUMBER, ret->pos, "'%s' is not a number of copies",
-	                          ret->value);
+	struct diag *d = error_at(l, BAD_NUMBER, ret->pos, MSG_BAD_COPIES, ret->value);
 	add_hint(l, d, "'%s' requires a whole number, such as %d", ret->name,
 	         strcmp(p->written, p->name) != 0 && !is_whole_number(ret->value) ? 2 : 3);
 	return false;
@@ -80,8 +80,7 @@ static void check_lists(const struct system_use *u, const struct factor *f)
 
 		if (len == f->n || has_copies_in_each(b, g, within, f->n))
 			continue;
-		struct diag *d = error_at(l, CLASHING_KEYS, f->pos,
-		                          "'%s: %s', but shard '%s' lists %u replicas", f->name, f->value,
+		struct diag *d = error_at(l, CLASHING_KEYS, f->pos, MSG_COPIES_DIFFER, f->name, f->value,
 		                          shown(l, str_text(b->model->strings, name)), len);
 		add_hint(l, d, "each replica in 'shards' is a copy, so remove '%s'; or list "
 		         "the machines of the cluster under 'replicas'", f->name);
@@ -128,9 +127,8 @@ static bool set_number(const struct system_use *u, const struct factor *f,
 	ret->within = over ? over : read_level(u, SYSTEM_COPIES_IN);
 	count_machines(x, ret->within);
 	if (over && f->n % x->ndomains) {
-		error_at(l, BAD_NUMBER, f->pos,
-		         "'%s: %s' can't be divided evenly among %u domains of level '%s'", f->name,
-		         f->value, x->ndomains, l->builder.model->levels[over - 1]);
+		error_at(l, BAD_NUMBER, f->pos, MSG_COPIES_UNEVEN, f->name, f->value, x->ndomains,
+		         l->builder.model->levels[over - 1]);
 		return false;
 	}
 	ret->n = over ? f->n / x->ndomains : f->n;
@@ -139,14 +137,13 @@ static bool set_number(const struct system_use *u, const struct factor *f,
 	CLEANUP(sb_release) struct strbuf copies = {0};
 	if (!is_whole_number(f->value) || strcmp(f->value, f->parameter->value.text) != 0)
 		sb_addf(&copies, " means %u copies", f->n);
-	struct diag *d = ret->within && !over
-		? error_at(l, BAD_NUMBER, f->pos,
-		           "'%s: %s'%s in each %s, but none of them has more than %u machine%s", f->name,
-		           f->value, sb_text(&copies), l->builder.model->levels[ret->within - 1], x->most,
-		           x->most == 1 ? "" : "s")
-		: error_at(l, BAD_NUMBER, f->pos,
-		           "'%s: %s'%s, but 'replicas' lists only %u machine%s", f->name, f->value,
-		           sb_text(&copies), x->n, x->n == 1 ? "" : "s");
+	struct diag *d = ret->within && !over ?
+	                     error_at(l, BAD_NUMBER, f->pos, MSG_COPIES_EXCEED_DOMAIN, f->name,
+	                              f->value, sb_text(&copies),
+	                              l->builder.model->levels[ret->within - 1], x->most,
+	                              x->most == 1 ? "" : "s") :
+	                     error_at(l, BAD_NUMBER, f->pos, MSG_COPIES_EXCEED_MACHINES, f->name,
+	                              f->value, sb_text(&copies), x->n, x->n == 1 ? "" : "s");
 	add_hint(l, d, "list all machines of the cluster, or reduce '%s'", f->name);
 	return false;
 }
@@ -392,8 +389,7 @@ static struct copies evenly_divided(const struct system_use *u, uint32_t most,
 		n--;
 	struct copies c = {.n = n};
 	if (n == 1) {
-		struct diag *d = error_at(u->l, BAD_NUMBER, u->s->pos, "%u replicas can't be divided into "
-		                          "equal sets of 2 to %u", x->n, most);
+		struct diag *d = error_at(u->l, BAD_NUMBER, u->s->pos, MSG_UNEQUAL_SETS, x->n, most);
 		add_hint(u->l, d, "list the replicas of each set under 'shards'");
 	} else if (n % nodes == 0) {
 		c.n = n / nodes;
@@ -442,11 +438,11 @@ static bool check_roles(struct loader *l, const struct service *s, const struct 
 		if (set->roles[i] == ROLE_VOTER)
 			continue;
 		const char *place = shown(l, place_name(b->model, at));
-		struct diag *d = s->default_roles.n
-			? error_at(l, CLASHING_KEYS, f->pos, "'%s: %s' doesn't say which machines are in "
-			           "the same shard", f->name, f->value)
-			: error_at(l, CLASHING_KEYS, f->pos, "'%s: %s', but the replica on '%s' has the role "
-			           "'%s'", f->name, f->value, place, role_info[set->roles[i]].name);
+		struct diag *d = s->default_roles.n ?
+		                     error_at(l, CLASHING_KEYS, f->pos, MSG_SETS_UNKNOWN, f->name,
+		                              f->value) :
+		                     error_at(l, CLASHING_KEYS, f->pos, MSG_COPIES_WITH_ROLE, f->name,
+		                              f->value, place, role_info[set->roles[i]].name);
 		add_hint(l, d, s->default_roles.n
 			? "list each shard's machines, as in 'shards: {s1: [%s, %s]}'"
 			: "with fewer copies than machines, all of them are voters; "
@@ -470,8 +466,7 @@ static void set_written_copies(const struct system_use *u, const struct factor *
 	if (copies.all >= x->n || !check_roles(u->l, u->s, f))
 		return;
 	if (copies.all > MAX_COPIES)
-		error_at(u->l, BAD_NUMBER, f->pos, "'%s: %s' is more than %u copies of a shard", f->name,
-		         f->value, MAX_COPIES);
+		error_at(u->l, BAD_NUMBER, f->pos, MSG_TOO_MANY_COPIES, f->name, f->value, MAX_COPIES);
 	else if (!spread_as_required(x, u->s, &copies))
 		spread_as_system_does(u, x, &copies);
 	if (forms_sets(u))

@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 
 static void read_default_roles(const struct system_use *u, struct default_roles *ret)
@@ -28,7 +29,7 @@ static void read_default_roles(const struct system_use *u, struct default_roles 
 			word += len;
 		}
 		if (all.len && all.at[0] != ROLE_VOTER)
-			error_at(l, NO_VOTER, roles.pos, "the first of 'roles' must be 'voter'");
+			error_at(l, NO_VOTER, roles.pos, MSG_FIRST_ROLE);
 		ret->in_order = ARENA_MOVE(&l->builder.model->arena, &all, &ret->n);
 	}
 	if (u->layer.fields[SYSTEM_REMOTE].text != mapping_is_set || !outside.text || !remote.text ||
@@ -145,9 +146,8 @@ static void check_role_words(const struct system_use *u, const struct role_meani
 		if (!meanings->known[use->word])
 			find_role(l, word);
 		else if (is_same_word("delayed", word.text) && !u->layer.fields[SYSTEM_LAG].pos.line)
-			add_hint(l, diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, word.pos,
-			                     "the delay of this member isn't known, and writes that need its "
-			                     "answer wait for it"),
+			add_hint(l,
+			         diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, word.pos, MSG_UNKNOWN_DELAY),
 			         "set 'lag' of the service to the delay, or write 'role: non-voting' if the "
 			         "member has no vote");
 	}
@@ -164,7 +164,7 @@ static void check_written_roles(struct loader *l, const struct service *s, uint3
 	l->leaderless |= !has_voter(roles, len, true);
 	if (!l->role_words.len || has_voter(roles, len, false))
 		return;
-	error_at(l, NO_VOTER, pos, "shard '%s' has no voter", shown(l, str_text(strings, g->name)));
+	error_at(l, NO_VOTER, pos, MSG_SHARD_WITHOUT_VOTER, shown(l, str_text(strings, g->name)));
 }
 
 /* Returns how many members vote if the file sets no roles. */

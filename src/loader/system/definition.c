@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "loader/schema_keys.h"
 #include "loader/settings.h"
 #include "loader/system/system_p.h"
@@ -9,12 +10,12 @@
 
 static const char no_fallback[] = "none";
 
-RECORD(fallback, "none, or a mapping of after, write, read, ack and after_restart", NULL,
-	{"after", read_setting, FALLBACK_AFTER * sizeof(struct scalar)},
-	{"write", read_setting, FALLBACK_WRITE * sizeof(struct scalar)},
-	{"read", read_setting, FALLBACK_READ * sizeof(struct scalar)},
-	{"ack", read_setting, FALLBACK_ACK * sizeof(struct scalar)},
-	{"after_restart", read_setting, FALLBACK_AFTER_RESTART * sizeof(struct scalar)});
+RECORD(fallback, MSG_A_FALLBACK_MAPPING, NULL,
+       {"after", read_setting, FALLBACK_AFTER * sizeof(struct scalar)},
+       {"write", read_setting, FALLBACK_WRITE * sizeof(struct scalar)},
+       {"read", read_setting, FALLBACK_READ * sizeof(struct scalar)},
+       {"ack", read_setting, FALLBACK_ACK * sizeof(struct scalar)},
+       {"after_restart", read_setting, FALLBACK_AFTER_RESTART * sizeof(struct scalar)});
 
 void read_fallback(struct loader *l, void *target, const struct field *field)
 {
@@ -108,7 +109,7 @@ static void read_choices(struct loader *l, void *target, const struct field *fie
 	struct parameter *p = target;
 
 	p->versions |= !strcmp(field->name, "versions");
-	p->choices = take_choices(l, "a mapping from choices to values", &p->nchoices);
+	p->choices = take_choices(l, MSG_A_CHOICE_MAPPING, &p->nchoices);
 }
 
 static void read_text(struct loader *l, void *target, const struct field *field)
@@ -163,14 +164,13 @@ static bool check_parameter(struct loader *l, const parameter_list *params,
 	const char *name = shown_name(&l->errors, entry->name, entry->len);
 
 	if (is_reserved_name(entry->name))
-		error_at(l, BAD_PARAMETER, entry->pos, "parameter '%s' has the name of a field", name);
+		error_at(l, BAD_PARAMETER, entry->pos, MSG_PARAMETER_IS_FIELD, name);
 	else if (!entry->len || parameter_name_length(entry->name) != entry->len)
-		error_at(l, BAD_PARAMETER, entry->pos,
-		         "parameter name '%s' can contain only letters, digits, '_' and '-'", name);
+		error_at(l, BAD_PARAMETER, entry->pos, MSG_BAD_PARAMETER_NAME, name);
 	else if (!p->value.text)
-		error_at(l, BAD_PARAMETER, entry->pos, "parameter '%s' has no default", name);
+		error_at(l, BAD_PARAMETER, entry->pos, MSG_PARAMETER_WITHOUT_DEFAULT, name);
 	else if (params->len == MAX_PARAMETERS)
-		error_at(l, BAD_PARAMETER, entry->pos, "more than %d parameters", MAX_PARAMETERS);
+		error_at(l, BAD_PARAMETER, entry->pos, MSG_TOO_MANY_PARAMETERS, MAX_PARAMETERS);
 	else
 		return true;
 	return false;
@@ -231,10 +231,10 @@ static void read_aliases(struct loader *l, void *target, const struct field *fie
 
 	ENTRIES_EACH(e, l, "a mapping from a system's own names to parameters") {
 		if (is_reserved_name(e.now.name))
-			error_at(l, BAD_PARAMETER, e.now.pos, "alias '%s' has the name of a field",
+			error_at(l, BAD_PARAMETER, e.now.pos, MSG_ALIAS_IS_FIELD,
 			         shown_name(&l->errors, e.now.name, e.now.len));
 		if (aliases->len >= MAX_PARAMETERS) {
-			error_at(l, BAD_PARAMETER, e.now.pos, "more than %d aliases", MAX_PARAMETERS);
+			error_at(l, BAD_PARAMETER, e.now.pos, MSG_TOO_MANY_ALIASES, MAX_PARAMETERS);
 			events_skip(l->events);
 			continue;
 		}
@@ -358,20 +358,20 @@ static void check_premise(struct loader *l, struct system_premise *p)
 	for (int i = 0; mode.text && i < NEED_OPTIONAL; i++)
 		known |= !strcmp(mode.text, need_mode_names[i]);
 	if (mode.text && !known)
-		error_at(l, UNKNOWN_WORD, mode.pos, "'%s' is not a mode of 'needs'", shown(l, mode.text));
+		error_at(l, UNKNOWN_WORD, mode.pos, MSG_BAD_ASSUMED_MODE, shown(l, mode.text));
 	else if (p->service.text && (!p->system.text || !mode.text))
-		error_at(l, MISSING_KEY, p->service.pos, "'service' also needs 'system' and 'mode'");
+		error_at(l, MISSING_KEY, p->service.pos, MSG_ASSUMED_SERVICE_INCOMPLETE);
 	if (!known || !p->system.text)
 		p->service.text = NULL;
 	if (!p->service.text)
 		p->runs_in = RUNS_ELSEWHERE;
 	if (p->gap.text && (!p->verbs || !p->effect.text))
-		error_at(l, MISSING_KEY, p->gap.pos, "'gap' also needs 'during' and 'effect'");
+		error_at(l, MISSING_KEY, p->gap.pos, MSG_ASSUMED_GAP_INCOMPLETE);
 	uint32_t members;
 	if (p->members.text && !parse_number(l, p->members, 1, MAX_COPIES, &members))
 		p->members.text = NULL;
 	if (p->settings.n && (!p->run.text || !p->expect.n)) {
-		error_at(l, MISSING_KEY, p->text.pos, "'setting' also needs 'run' and 'expect'");
+		error_at(l, MISSING_KEY, p->text.pos, MSG_ASSUMED_SETTING_INCOMPLETE);
 		p->settings.n = 0;
 	}
 }

@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/system/system_p.h"
 
@@ -22,8 +23,7 @@ static void report_choice(struct loader *l, const struct parameter *p, struct sr
 		suggest_offer(&s, p->choices[i].name);
 		sb_addf(&all, "%s%s", i ? ", " : "", p->choices[i].name);
 	}
-	struct diag *d = error_at(l, BAD_CHOICE, pos, "'%s' is not a valid value for '%s'",
-	                          shown(l, p->value.text), p->name);
+	struct diag *d = error_at(l, BAD_CHOICE, pos, MSG_BAD_CHOICE, shown(l, p->value.text), p->name);
 	if (s.best && !p->versions)
 		load_error_suggest(&l->errors, d, &s);
 	else
@@ -136,7 +136,7 @@ static bool report_unknown_parameter(struct loader *l, const parameter_list *par
 
 	for (size_t i = 0; i < params->len; i++)
 		suggest_offer(&s, params->at[i].name);
-	struct diag *d = error_at(l, UNKNOWN_PARAMETER, pos, "unknown parameter '$%s'", shown(l, name));
+	struct diag *d = error_at(l, UNKNOWN_PARAMETER, pos, MSG_UNKNOWN_PARAMETER, shown(l, name));
 	load_error_suggest(&l->errors, d, &s);
 	return false;
 }
@@ -181,7 +181,7 @@ static bool expand_text(struct expansion *x, const char *text)
 
 	if (x->depth > MAX_PARAMETER_DEPTH || ++x->count > MAX_EXPANSIONS ||
 	    x->out.len > MAX_VALUE_BYTES) {
-		error_at(l, ENDLESS_PARAMETER, x->pos, "circular parameter references");
+		error_at(l, ENDLESS_PARAMETER, x->pos, MSG_CIRCULAR_PARAMETERS);
 		return false;
 	}
 	while (*text) {
@@ -220,7 +220,7 @@ struct scalar evaluate_setting(const struct system_use *u, struct scalar s)
 		s.text = arena_strdup(&u->l->arena, sb_text(&sb));
 		return s;
 	}
-	error_at(u->l, BAD_NUMBER, s.pos, "in '%s': %s", shown(u->l, s.text), why);
+	error_at(u->l, BAD_NUMBER, s.pos, MSG_IN_VALUE, shown(u->l, s.text), why);
 	s.text = NULL;
 	return s;
 }

@@ -4,6 +4,7 @@
  * Each gets one replica on the root, and a shared domain without members that has its name. Actions
  * on that place are the only ones that stop it.
  */
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 
 #define EXTERNAL "external"
@@ -21,8 +22,7 @@ void place_outside(struct loader *l, struct service_draft *draft, const struct s
 	if (!is_external(system))
 		return;
 	if (s->nshards) {
-		struct diag *d = error_at(l, CLASHING_KEYS, draft->system.pos,
-		                          "an external service has no replicas");
+		struct diag *d = error_at(l, CLASHING_KEYS, draft->system.pos, MSG_EXTERNAL_WITH_REPLICAS);
 
 		add_hint(l, d, "remove them, or choose another system if it fails with these domains");
 		return;
@@ -42,7 +42,7 @@ static void check_name_is_free(struct loader *l, const struct service *s)
 
 	if (resolve_place(m, name, strlen(name), &unused, NULL, 0, NULL) == RESOLVE_UNKNOWN)
 		return;
-	struct diag *d = error_at(l, SHARED_NAME_TAKEN, s->pos, "'%s' is also a domain", shown(l, name));
+	struct diag *d = error_at(l, SHARED_NAME_TAKEN, s->pos, MSG_EXTERNAL_IS_DOMAIN, shown(l, name));
 
 	add_hint(l, d, "remove or rename that domain: an external service needs none");
 }

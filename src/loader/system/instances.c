@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
 
@@ -202,8 +203,8 @@ static void report_needless_key(struct loader *l, const struct service_draft *dr
 
 	if (!stated.text || find_parameter(&system->params, "replicas_are"))
 		return;
-	struct diag *d = error_at(l, CLASHING_KEYS, stated.pos,
-	                          "the system '%s' has only one kind of replica", shown(l, system->name));
+	struct diag *d = error_at(l, CLASHING_KEYS, stated.pos, MSG_ONE_REPLICA_KIND,
+	                          shown(l, system->name));
 	add_hint(l, d, "remove 'replicas_are'");
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/settings.h"
 #include "loader/system/system_p.h"
@@ -192,9 +193,8 @@ static void report_no_parameter(struct loader *l, const struct parameter *p,
 		suggest_offer(&s, system->params.at[i].name);
 	for (size_t i = 0; i < system->aliases.len && may_suggest(&l->errors, 1); i++)
 		suggest_offer(&s, system->aliases.at[i].name);
-	struct diag *d = error_at(l, UNKNOWN_KEY, p->key,
-	                          "unknown key '%s': not a service field or a parameter of '%s'",
-	                          shown(l, p->name), shown(l, system->name));
+	struct diag *d = error_at(l, UNKNOWN_KEY, p->key, MSG_UNKNOWN_SERVICE_KEY, shown(l, p->name),
+	                          shown(l, system->name));
 	l->errors.incomplete |= !p->value.text && !p->found; /* the next lines may belong to it */
 	if (hint_generate(l, d, p) || hint_acks(l, d, p) || hint_both(l, d, p, system) ||
 	    hint_extension(l, d, p) || hint_two_node(l, d, p) ||
@@ -259,9 +259,8 @@ static void set_parameter(struct loader *l, struct parameter *p, const struct pa
                           const char *text)
 {
 	if (p->is_set) {
-		struct diag *d = error_at(l, CLASHING_KEYS, own->key,
-		                          "'%s' and '%s' set the same parameter", shown(l, own->name),
-		                          shown(l, p->written));
+		struct diag *d = error_at(l, CLASHING_KEYS, own->key, MSG_PARAMETER_SET_TWICE,
+		                          shown(l, own->name), shown(l, p->written));
 		load_error_also(d, p->key, "the other one");
 		return;
 	}
@@ -281,12 +280,12 @@ static void set_service_parameter(struct loader *l, parameter_list *params,
 		report_no_parameter(l, own, system);
 	} else if (!own->value.text) {
 		const char *name = shown(l, own->name);
-		struct diag *d = own->found ?
-			error_at(l, WRONG_TYPE, own->value.pos, "parameter '%s' must be text, not %s",
-			         name, own->found) :
-			error_at(l, WRONG_TYPE, own->value.pos, "parameter '%s' has no value", name);
+		struct diag *d = own->found ? error_at(l, WRONG_TYPE, own->value.pos,
+		                                       MSG_PARAMETER_NOT_TEXT, name, own->found) :
+		                              error_at(l, WRONG_TYPE, own->value.pos,
+		                                       "parameter '%s' has no value", name);
 
-		load_error_identity(&l->errors, d, "the parameter '%s' is set to text", name);
+		load_error_identity(&l->errors, d, ID_PARAMETER_NOT_TEXT, name);
 	} else if (p) {
 		set_parameter(l, p, own, with_unit(l, own->value.text, unit_of(p->name, p->unit)));
 	}

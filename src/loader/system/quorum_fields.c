@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "loader/settings.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
@@ -148,8 +149,8 @@ static void report_quorums(const struct system_use *u, const struct quorum_sourc
 			if (e->field == QUORUM_REBUILD)
 				error_at(u->l, BAD_NUMBER, q->pos[e->field], "'%s' %s", text, e->why);
 			else
-				hint_level(u, error_at(u->l, BAD_EXPRESSION, q->pos[e->field], "in '%s': %s",
-				                       text, e->why));
+				hint_level(u, error_at(u->l, BAD_EXPRESSION, q->pos[e->field], MSG_IN_VALUE, text,
+				                       e->why));
 		}
 	}
 }
@@ -160,7 +161,7 @@ static void check_ack(const struct system_use *u, enum ack_rule rule, struct src
 
 	if (rule != ACK_LEADER || u->s->sem.has_leader)
 		return;
-	struct diag *d = error_at(u->l, LEADERLESS_ACK, pos, "'ack: leader' requires a leader");
+	struct diag *d = error_at(u->l, LEADERLESS_ACK, pos, MSG_ACK_WITHOUT_LEADER);
 	if (leader.pos.line)
 		load_error_also(d, leader.pos, "'leader: none' is set here");
 }

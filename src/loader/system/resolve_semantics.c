@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "loader/settings.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
@@ -29,7 +30,7 @@ uint8_t read_level(const struct system_use *u, enum system_field field)
 	                          : find_level(u->l, s.text, strlen(s.text), s.pos);
 	if (level != LEVEL_SHARED)
 		return (uint8_t)level;
-	error_at(u->l, UNKNOWN_LEVEL, s.pos, "'%s' requires a topology level",
+	error_at(u->l, UNKNOWN_LEVEL, s.pos, MSG_NEEDS_TOPOLOGY_LEVEL,
 	         field == SYSTEM_OUTSIDE ? "outside" : system_field_names[field]);
 	return 0;
 }
@@ -138,8 +139,7 @@ static void read_percent(const struct system_use *u, enum repair_field field, ui
 	if (percent >= least && percent <= 100 && !strcmp(s.text + digits, "%"))
 		*ret = (uint32_t)percent;
 	else
-		error_at(u->l, BAD_NUMBER, s.pos, "'%s' is not a percentage from %u%% to 100%%",
-		         shown(u->l, s.text), least);
+		error_at(u->l, BAD_NUMBER, s.pos, MSG_BAD_PERCENTAGE, shown(u->l, s.text), least);
 }
 
 static bool is_second_word(const struct system_use *u, enum repair_field field, const char *what,
@@ -174,8 +174,8 @@ static bool is_mapping_set(const struct system_use *u, enum system_field field)
 	struct scalar whole = u->layer.fields[field];
 
 	if (whole.text && whole.text != mapping_is_set && strcmp(whole.text, "none") != 0)
-		error_at(u->l, UNKNOWN_WORD, whole.pos, "'%s' is not valid for '%s'",
-		         shown(u->l, whole.text), system_field_names[field]);
+		error_at(u->l, UNKNOWN_WORD, whole.pos, MSG_BAD_BEHAVIOR_VALUE, shown(u->l, whole.text),
+		         system_field_names[field]);
 	return whole.text == mapping_is_set;
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/assumed_setting.h"
 
@@ -60,7 +61,7 @@ void declare_setting(struct loader *l, struct system *s,
 		name = a->parameter;
 	p = find_parameter(&s->params, name);
 	if (!p && s->params.len == MAX_PARAMETERS) {
-		error_at(l, BAD_PARAMETER, s->pos, "more than %d parameters", MAX_PARAMETERS);
+		error_at(l, BAD_PARAMETER, s->pos, MSG_TOO_MANY_PARAMETERS, MAX_PARAMETERS);
 		return;
 	}
 	if (!p) {

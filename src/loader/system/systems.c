@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
@@ -139,7 +140,7 @@ static void inherit_parameters(struct loader *l, struct system *s, const struct 
 		if (own)
 			inherit_properties(s, own, p);
 		else if (s->params.len == MAX_PARAMETERS)
-			error_at(l, BAD_PARAMETER, s->pos, "more than %d parameters", MAX_PARAMETERS);
+			error_at(l, BAD_PARAMETER, s->pos, MSG_TOO_MANY_PARAMETERS, MAX_PARAMETERS);
 		else
 			vec_push(&s->params, *p);
 	}
@@ -226,8 +227,7 @@ static void check_systems_of_pods(struct loader *l, const struct system *s)
 static struct system *resolve_base(struct loader *l, const struct system *s)
 {
 	if (l->like_depth == MAX_LIKE) {
-		error_at(l, CIRCULAR_LIKE, s->like.pos, "'like' is nested more than %d systems deep",
-		         MAX_LIKE);
+		error_at(l, CIRCULAR_LIKE, s->like.pos, MSG_LIKE_TOO_DEEP, MAX_LIKE);
 		return NULL;
 	}
 	l->like_depth++;
@@ -260,8 +260,8 @@ static void check_aliases(struct loader *l, const struct system *s)
 	VEC_EACH(a, &s->aliases)
 		if (!find_parameter(&s->params, a->parameter) &&
 		    strcmp(a->parameter, REPLICATION_FACTOR) != 0)
-			error_at(l, UNKNOWN_PARAMETER, a->pos, "'%s' sets the unknown parameter '%s'",
-			         shown(l, a->name), shown(l, a->parameter));
+			error_at(l, UNKNOWN_PARAMETER, a->pos, MSG_SETS_UNKNOWN_PARAMETER, shown(l, a->name),
+			         shown(l, a->parameter));
 }
 
 /* Replaces a product in `like` by its system, unless another system of the file has that name. */
@@ -337,8 +337,7 @@ static struct system *resolve_system(struct loader *l, struct system *s, const c
 		return NULL;
 	}
 	if (s->state == SYSTEM_RESOLVING) {
-		error_at(l, CIRCULAR_LIKE, pos, "circular 'like': system '%s' is based on itself",
-		         shown(l, name));
+		error_at(l, CIRCULAR_LIKE, pos, MSG_CIRCULAR_LIKE, shown(l, name));
 		return NULL;
 	}
 	if (s->state == SYSTEM_UNRESOLVED)

@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/messages.h"
 #include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
 
@@ -118,7 +119,7 @@ static void hint_systems(struct loader *l, struct diag *d, const char *name)
 
 void report_no_such_system(struct loader *l, const char *name, struct src_pos pos)
 {
-	struct diag *d = error_at(l, UNKNOWN_SYSTEM, pos, "unknown system '%s'", shown(l, name));
+	struct diag *d = error_at(l, UNKNOWN_SYSTEM, pos, MSG_UNKNOWN_SYSTEM, shown(l, name));
 
 	if (d && may_suggest(&l->errors, 1))
 		hint_systems(l, d, name);

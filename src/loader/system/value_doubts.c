@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/assumed_setting.h"
 #include "model/level_names.h"
@@ -119,8 +120,7 @@ static void add_stated_values(struct loader *l, const struct service_draft *draf
 			continue;
 		if (add_plausible(l, draft, system, stated->doubt, stated->otherwise, stated->notherwise))
 			continue;
-		struct diag *d = error_at(l, UNKNOWN_PARAMETER, stated->doubt.pos,
-		                          "'else' has a key or a value that service '%s' can't have",
+		struct diag *d = error_at(l, UNKNOWN_PARAMETER, stated->doubt.pos, MSG_ELSE_INVALID,
 		                          shown(l, draft->entry.name));
 		add_hint(l, d, "'faultline systems %s' lists its parameters", shown(l, system->name));
 	}
@@ -141,7 +141,7 @@ static void compare_with_export(const struct system_use *u, const struct service
 		diag_add(l->errors.diags, load_codes[DIFFERS_FROM_EXPORT].code, SEVERITY_WARNING,
 	             p->is_set ? p->value.pos : u->s->pos, "'%s' is %s%s, but %s in the export", p->name,
 	             here, p->is_set ? "" : " by default", there);
-	diag_identity(l->errors.diags, warning, "'%s' is %s%s, and %s in the export", p->name,
+	diag_identity(l->errors.diags, warning, ID_VALUE_DIFFERS, p->name,
 	              p->is_set ? "" : "not said, which means ", here, there);
 	load_error_also(warning, exported->pos, "set here");
 	if (p->is_set || l->errors.count)
@@ -366,8 +366,7 @@ static void report_idle_failover(struct loader *l, const struct service_draft *d
 	    has_role(&l->builder, s, ROLE_STANDBY))
 		return;
 	struct diag *d = diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, failover.pos,
-	                          "'failover: manual' has no effect, because '%s' has no standby to promote",
-	                          shown(l, draft->entry.name));
+	                          MSG_MANUAL_WITHOUT_STANDBY, shown(l, draft->entry.name));
 
 	add_hint(l, d, s->sem.has_leader ?
 	         "if only a person replaces its leader, write 'failover: operator'; otherwise, remove it" :

@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "base/messages.h"
 #include "loader/system/system_p.h"
 
 static bool in_same_pool(const char *one, const char *other)
@@ -58,10 +59,9 @@ static void check_first_pool(const struct system_use *u)
 	if (!s->sem.first_pool || !pos.line)
 		return;
 	if (s->sem.shard_outage != OUTAGE_STOPS_POOLS)
-		error_at(u->l, CLASHING_KEYS, pos, "'first_pool' requires 'shard_outage: pools'");
+		error_at(u->l, CLASHING_KEYS, pos, MSG_FIRST_POOL_WITHOUT_POOLS);
 	else if (s->sem.first_pool > s->nshards)
-		error_at(u->l, BAD_NUMBER, pos, "'first_pool' is more than the number of shards, %u",
-		         (unsigned)s->nshards);
+		error_at(u->l, BAD_NUMBER, pos, MSG_FIRST_POOL_TOO_LARGE, (unsigned)s->nshards);
 }
 
 void set_vital_shards(const struct system_use *u)

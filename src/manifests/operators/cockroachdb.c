@@ -1,5 +1,6 @@
 /* cockroachdb - clusters of the CockroachDB operator */
 #include "base/mem.h"
+#include "base/messages.h"
 #include "manifests/operators/operators_p.h"
 #include "manifests/workloads_p.h"
 
@@ -17,8 +18,8 @@ static void report_disabled_rules(const struct resource *r)
 
 		if (!node || !node->first)
 			continue;
-		d = diag_add(diags, "FL605", SEVERITY_NOTE, node->pos,
-		             "the operator of '%s' ignores '%s' unless that is enabled", r->name, rules[i].key);
+		d = diag_add(diags, "FL605", SEVERITY_NOTE, node->pos, MSG_OPERATOR_IGNORES, r->name,
+		             rules[i].key);
 		d->service = r->name;
 		diag_hint(diags, d, "start the operator with -feature-gates=%s=true", rules[i].gate);
 	}

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "manifests/operators/operators_p.h"
 #include "manifests/workloads_p.h"
 
@@ -156,7 +157,7 @@ static void report_no_spare(struct manifests *m, const struct workload *topic,
 		                  arena_printf(&m->arena, "it has %u replicas, and writes with acks=all need %u "
 		                               "(" MIN_IN_SYNC ")", t.replicas, t.in_sync));
 
-	diag_identity(m->files.at[topic->result.file].diags, d, "topic '%s' can't lose a broker",
+	diag_identity(m->files.at[topic->result.file].diags, d, ID_TOPIC_WITHOUT_SPARE,
 	              topic->result.name);
 	if (brokers == 2)
 		set_advice(m, topic, d, "add a third broker, and set replicas: 3 and " MIN_IN_SYNC ": 2");
@@ -176,19 +177,19 @@ static void report_topic(struct manifests *m, const struct resource *r)
 	uint32_t brokers = kafka ? count_brokers(kafka) : 0;
 
 	if (brokers && t.replicas > brokers)
-		set_advice(m, &topic, add_manifest_finding(
-			m, &topic, "FL603", SEVERITY_ERROR, topic.pos,
-			"topic '%s' can't be created: it has more replicas than there are brokers", r->name),
-			arena_printf(&m->arena, "add brokers, or set replicas: %u", brokers));
+		set_advice(m, &topic,
+		           add_manifest_finding(m, &topic, "FL603", SEVERITY_ERROR, topic.pos,
+		                                MSG_TOPIC_TOO_MANY_REPLICAS, r->name),
+		           arena_printf(&m->arena, "add brokers, or set replicas: %u", brokers));
 	else if (brokers == 1 || find_required_level(m, topic.survive, 2) == FAILURE_OF_NOTHING)
 		return;
 	else if (t.replicas && !has_spare(t))
 		report_no_spare(m, &topic, t, brokers);
 	else if (!brokers)
-		set_advice(m, &topic, add_manifest_finding(
-			m, &topic, "FL605", SEVERITY_NOTE, topic.pos,
-			"topic '%s' is not checked: its brokers are not in these files", r->name),
-			"check it together with its Kafka and KafkaNodePool resources");
+		set_advice(m, &topic,
+		           add_manifest_finding(m, &topic, "FL605", SEVERITY_NOTE, topic.pos,
+		                                MSG_TOPIC_WITHOUT_BROKERS, r->name),
+		           "check it together with its Kafka and KafkaNodePool resources");
 }
 
 void report_topics(struct manifests *m)

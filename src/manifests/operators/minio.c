@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/messages.h"
 #include "manifests/operators/operators_p.h"
 #include "manifests/workloads_p.h"
 
@@ -56,8 +57,7 @@ static const char *find_class(const struct resource *r)
 		return find_exported_class(text);
 	if (!text && !class) {
 		struct diag_list *diags = r->m->files.at[r->file].diags;
-		struct diag *d = diag_add(diags, "FL605", SEVERITY_NOTE, secret->pos,
-		                          "'%s' is checked with the default parity, which this Secret can change",
+		struct diag *d = diag_add(diags, "FL605", SEVERITY_NOTE, secret->pos, MSG_DEFAULT_PARITY,
 		                          r->name);
 
 		d->service = r->name;

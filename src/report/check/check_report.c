@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "base/path.h"
 #include "report/check/check_report_p.h"
 
@@ -127,7 +128,7 @@ void report_unchecked(struct report *r, const char *name, const char *why)
 		struct source source = {.name = name};
 		CLEANUP(diag_release) struct diag_list diags = {.cap = 0};
 
-		diag_error(&diags, "FL016", (struct src_pos){0}, "cannot read '%s': %s", name, why);
+		diag_error(&diags, "FL016", (struct src_pos){0}, MSG_UNREADABLE_FILE, name, why);
 		write_file(r, &(struct checked_file){.source = &source, .diags = &diags});
 	}
 }

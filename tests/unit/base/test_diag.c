@@ -8,8 +8,9 @@
 #include <cmocka.h>
 
 #include "base/diag.h"
+#include "base/messages.h"
 #include "base/random.h"
-#include "base/reworded.h"
+#include "yaml/source.h"
 
 static int start(void **state)
 {
@@ -188,17 +189,45 @@ static void add_conversions(struct strbuf *sb, const char *format)
 	}
 }
 
-static void rewordings__are_sorted_and_have_the_same_arguments(void **state)
+static const struct listed_message {
+	const char *name, *text, *identity;
+} messages[] = {
+#define MESSAGE(name, text) {#name, text, text},
+#define REWORDED(name, text, identity) {#name, text, identity},
+#define IDENTITY(name, identity) {#name, NULL, identity},
+#include "base/messages.inc"
+};
+
+static void messages__lead_to_identities_with_the_same_arguments(void **state)
 {
 	(void)state;
-	for (const struct rewording *r = rewordings; r->now; r++) {
-		CLEANUP(sb_release) struct strbuf now = {0}, released = {0};
+	ARRAY_EACH(m, messages, COUNT_OF(messages)) {
+		CLEANUP(arena_release) struct arena a = {0};
 
-		add_conversions(&now, r->now);
-		add_conversions(&released, r->released);
-		assert_string_equal(sb_text(&now), sb_text(&released));
-		assert_true(!r[1].now || strcmp(r->now, r[1].now) < 0);
-		assert_ptr_equal(released_wording(r->now), r->released);
+		if (!m->text)
+			continue;
+		assert_string_equal(TEXT(&a, add_conversions, m->text),
+		                    TEXT(&a, add_conversions, m->identity));
+		assert_string_equal(message_identity(m->text), m->identity);
+	}
+}
+
+static void identities__are_the_recorded_ones(void **state)
+{
+	CLEANUP(arena_release) struct arena a = {0};
+	CLEANUP(source_release) struct source recorded = {0};
+	const char *why;
+
+	(void)state;
+	assert_true(source_read(&recorded, "tests/released/identities", &why));
+	ARRAY_EACH(m, messages, COUNT_OF(messages)) {
+		const char *line = arena_printf(&a, "\n%s \"%s\"\n", m->name, m->identity);
+		const char *first = strstr(recorded.text, arena_printf(&a, "\n%s ", m->name));
+
+		if (!first)
+			fail_msg("%s is new. Append this to tests/released/identities:%s", m->name, line);
+		else if (strncmp(first, line, strlen(line)) != 0)
+			fail_msg("the identity of %s has changed: keep it, and use REWORDED", m->name);
 	}
 }
 
@@ -214,8 +243,9 @@ int main(void)
 		cmocka_unit_test_setup_teardown(cap__drops_the_least_severe_messages, start, end),
 		cmocka_unit_test(severity__has_a_name),
 		cmocka_unit_test_setup_teardown(rewording__identifies_a_message_by_its_first_wording, start,
-		                                end),
-		cmocka_unit_test(rewordings__are_sorted_and_have_the_same_arguments),
+	                                    end),
+		cmocka_unit_test(messages__lead_to_identities_with_the_same_arguments),
+		cmocka_unit_test(identities__are_the_recorded_ones),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

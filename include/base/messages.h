@@ -1,0 +1,16 @@
+/* messages - a constant for each row of messages.inc. The compiler checks them as formats. */
+#ifndef BASE_MESSAGES_H
+#define BASE_MESSAGES_H
+
+#define MESSAGE(name, text) static const char name[] = text;
+#define REWORDED(name, text, identity) MESSAGE(name, text)
+#define IDENTITY(name, identity) MESSAGE(name, identity)
+#include "base/messages.inc"
+#undef MESSAGE
+#undef REWORDED
+#undef IDENTITY
+
+/* Returns the identity of a message, or of a part of one: `text` itself unless it is reworded. */
+const char *message_identity(const char *text);
+
+#endif
