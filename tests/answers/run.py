@@ -6,6 +6,7 @@
   clusters.py       commands that read a cluster with mock tools: see mock_tools.py
                     budgets.py, failing_commands.py, gate.py, members.py and own_answers.py have more of these
   exercises.py      solutions of the exercises, cheats, and grading a class
+  fingerprints.py   the findings in tests/released keep their fingerprints
   options.py        every option of every command has an effect
   pastes.py         filters in pasted commands, and drafts for outputs that can't be checked
   slides.py         the slides of each lesson, compared with `whatif`
@@ -29,6 +30,7 @@ import budgets
 import command_cases
 import exercises
 import failing_commands
+import fingerprints
 import gate
 import import_cases
 import members
@@ -46,7 +48,7 @@ TALLY = os.path.join(HERE, "../tools/tally")
 def all_cases():
     assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + gate.CASES + exercises.CASES + slides.CASES + option_cases.CASES
-    cases += agreement.CASES + own_answers.CASES + pastes.CASES
+    cases += agreement.CASES + own_answers.CASES + pastes.CASES + fingerprints.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
             cases += kind.read(path)

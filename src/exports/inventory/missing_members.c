@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/lines_p.h"
@@ -496,10 +497,9 @@ static void report_missing(struct inventory *inv)
 		sb_addf(&names, " and %zu more", n - MAX_NAMED);
 	inv->missing = n;
 	if (n)
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, (struct src_pos){0},
-		         "%s %s in earlier outputs of this cluster, and %s as down; if %s removed on "
-		         "purpose, use --forget", sb_text(&names), n == 1 ? "was" : "were",
-		         n == 1 ? "counts" : "count", n == 1 ? "it was" : "they were");
+		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, (struct src_pos){0}, MSG_MEMBERS_VANISHED,
+		         sb_text(&names), n == 1 ? "was" : "were", n == 1 ? "counts" : "count",
+		         n == 1 ? "it was" : "they were");
 }
 
 static void add_all_missing(struct inventory *inv, struct saved_members *all)

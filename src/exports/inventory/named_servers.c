@@ -1,6 +1,7 @@
 /* named_servers - relates the servers that the user named to the members that the outputs list */
 #include <string.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/lines_p.h"
@@ -166,7 +167,7 @@ static void doubt_unknown_server(struct inventory *inv, const char *server, cons
 	static const struct doubt_form stranger = {
 		.id = "server",
 		.reading = READING_MORE,
-		.text = "{detail}, and no member has this address",
+		.text = MSG_ADDRESS_OF_NOBODY,
 		.fix = "ask each server at the address that the cluster has for it",
 	};
 	const char *detail = arena_printf(&inv->arena, "'%s' %s", server, why);
@@ -193,11 +194,11 @@ static void mark_silent_member(struct inventory *inv, const char *server, const 
 
 	if (found.len || add_silent_member(inv, arena_strndup(&inv->arena, host.at, host.len),
 	                                   is_comparable ? "drops" : "asked"))
-		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, "'%s' %s, and counts as down",
+		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos, MSG_ABSENT_COUNTS_AS_DOWN,
 		         server, why);
 	else if (is_comparable) /* the outputs show all members that are down */
 		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos,
-		         "'%s' %s, and is no member that is up", server, why);
+		         MSG_ABSENT_IS_NO_MEMBER, server, why);
 	else
 		doubt_unknown_server(inv, server, why, pos);
 }
