@@ -83,6 +83,8 @@ MESSAGE(MSG_NO_ROW_READABLE, "no row of this output could be read")
 MESSAGE(MSG_VALUE_TOO_MANY_BYTES, "a name or a value of more than %zu bytes")
 MESSAGE(MSG_VALUE_HAS_NUL, "a name or a value with a NUL in it")
 MESSAGE(MSG_VALUE_TOO_MANY_CHARACTERS, "a name or a value of more than %u characters")
+MESSAGE(MSG_OUTPUT_FILTERED,
+        "{file} is filtered by '{detail}', so it can lack a part of the cluster")
 IDENTITY(ID_NOT_AN_EXPORT, "this is none of the exports that can be read")
 MESSAGE(MSG_TOO_MANY_MACHINES, "more than %u machines")
 REWORDED(MSG_LOCATION_OVERRIDDEN,

@@ -196,6 +196,7 @@ static void add_commands(const struct kind *kind, const char *text, bool are_que
                          struct export_commands *ret)
 {
 	struct text_lines lines = lines_of(slice_of(text ? text : ""));
+	const char *each = text_of_kind(kind->name, "member", "each");
 
 	while (lines_next(&lines) && !slice_begins(lines.now, "faultline ")) {
 		struct export_command one;
@@ -204,6 +205,7 @@ static void add_commands(const struct kind *kind, const char *text, bool are_que
 			break;
 		describe_command(kind, &one);
 		one.is_question = are_questions;
+		one.optional |= are_questions && each && !strcmp(each, "optional");
 		if (are_questions)
 			vec_push(&ret->questions, one);
 		else

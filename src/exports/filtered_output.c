@@ -8,6 +8,7 @@
 
 #include <fnmatch.h>
 
+#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/live_outputs.h"
 #include "exports/prompts_p.h"
@@ -171,7 +172,7 @@ static void doubt_command(struct reader *r, struct slice command, struct slice w
 	static const struct doubt_form filtered = {
 		.id = "filter",
 		.reading = READING_MORE,
-		.text = "{file} is filtered by '{detail}', so it can lack a part of the cluster",
+		.text = MSG_OUTPUT_FILTERED,
 		.fix = "run the command again without the filter",
 	};
 	CLEANUP(vec_release) slice_list words = {0};

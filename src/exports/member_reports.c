@@ -104,7 +104,7 @@ static struct slice declared_value(const struct reader *r, struct slice text, co
 	return (struct slice){0};
 }
 
-/* Checks the conditions of `ready`, such as "state=a|b". Returns false if the text has none. */
+/* Checks the conditions of `ready`, "KEY=a|b" or just "KEY". Returns false if no key is there. */
 static bool read_readiness(const struct reader *r, struct slice text, enum member_state *ret)
 {
 	const char *conditions = kind_subtext(r, "member", "ready");
@@ -118,6 +118,8 @@ static bool read_readiness(const struct reader *r, struct slice text, enum membe
 		if (!value.at)
 			continue;
 		has_any = true;
+		if (!words.len)
+			continue;
 		if (!slice_is_like_any(value, arena_strndup(&r->inv->arena, words.at, words.len)))
 			*ret = REPORT_SYNCING;
 	}

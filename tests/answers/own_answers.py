@@ -4,7 +4,7 @@ import random
 from typing import Callable, NamedTuple
 
 from clusters import (AUDIT, BROKERS, CONF, HEALTHY, LIST, MASTERS, NODES, PEERS, SRVR, THREE, TOPICS, ZK, brokers, consul_members,
-                      etcd_status, items, mongo_status, patroni, pod, standby, topic)
+                      es_state, etcd_status, items, mongo_status, patroni, pod, standby, topic)
 from mock_tools import MockCase, Reply
 
 CASES: list[MockCase] = []
@@ -130,6 +130,10 @@ for drained in "g1", "g2":
 for source in GALERA, MYSQL:
     case(f"{source.name}-still-votes", "the quorum shrinks only after the cluster has noticed a failure", source.run(), 1,
          source.answer(3, 0)._replace(out="", status=1), *at_rest(source), text=("would stop",))
+SEARCH = "can drain 10.0.0.2 --pause 2m --settled --connect 'elasticsearch 10.0.0.1 10.0.0.3'"
+STATE = Reply("curl", "_cluster/state", es_state()), Reply("curl", "pretty", '{\n  "cluster_uuid" : "u"\n}\n')
+case("optional", "nodes are often behind a gateway, so the yes says what it assumes", SEARCH, 0, *STATE, text=("assumes: +the master has noticed",))
+case("optional-silent", "one that was named must still answer", SEARCH, 1, Reply("curl", "10.0.0.3", "", "refused\n", 7), *STATE, text=("already down",))
 case("expelled", "the group no longer lists a member that was named", MYSQL.run() + " --settled", 1, MYSQL.answer(3, 0)._replace(out="", status=1),
      Reply("mysql", "SELECT *", GROUP.rpartition("id-3")[0]), *at_rest(MYSQL), text=("already down: +m3",))
 case("own-command", "it is one view, too", "can drain 10.0.0.2 --settled -- redis-cli CLUSTER NODES", 1, *REDIS.lists,

@@ -22,7 +22,7 @@ import subprocess
 import sys
 import tempfile
 import textwrap
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ProcessPoolExecutor
 
 sys.dont_write_bytecode = True
 import agreement
@@ -72,7 +72,7 @@ def play(path, case):
 
 def play_all(path, cases):
     """Yields each case with its result. Those with mock tools mostly wait, so they run beside the others."""
-    with ThreadPoolExecutor(8) as pool:
+    with ProcessPoolExecutor(8) as pool:  # a script can't run while the child of another thread has it open
         waiting = [(case, pool.submit(play, path, case)) for case in cases if isinstance(case, MockCase)]
         yield from ((case, play(path, case)) for case in cases if not isinstance(case, MockCase))
         yield from ((case, result.result()) for case, result in waiting)

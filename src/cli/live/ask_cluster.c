@@ -74,7 +74,7 @@ static int answer_for_outputs(struct invocation in, struct connection *c, struct
 	read_answers(&live, l);
 	begin_exports(&first, &in.set);
 	list_asked_hosts(&in, c, &hosts);
-	if (hosts.len || import_poller_has_positions(l))
+	if (hosts.len || live.outputs.nanswers || import_poller_has_positions(l))
 		take_first_sample(&in.set, &words, &first);
 	if (import_poller_has_positions(l)) {
 		import_poller_sample_again(l);

@@ -179,7 +179,7 @@ static bool is_needed(const struct filling *f, const struct export_command *e, b
 {
 	if (!strstr(e->file, HOST) || !(e->optional || e->is_question))
 		return true;
-	if (asks_members)
+	if (asks_members && !(e->is_question && e->optional))
 		return f->servers.len > 0;
 	/* a single server has confirmed itself with its first output */
 	return f->servers.len > 1 && f->whole_address_used;

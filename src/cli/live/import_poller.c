@@ -507,9 +507,11 @@ static bool continue_round(struct import_poller *l, struct strbuf *trouble)
 	double end = monotonic_now() + QUICK;
 	bool changed = false;
 
-	while (!is_idle(l) && monotonic_now() < end) {
+	while (!is_idle(l)) {
 		if (!update_group(l)) {
 			sleep_briefly();
+			if (monotonic_now() >= end)
+				break;
 			continue;
 		}
 		collect_group(l);

@@ -302,7 +302,8 @@ void apply_own_answers(struct inventory *inv)
 		match_member_without_address(&c);
 		if (can_ask) /* otherwise, the reason is a wrong password or port */
 			mark_silent_members(&c);
-		mark_unasked_members(&c);
+		if (strcmp(kind_subtext(&c.r, "member", "each"), "optional") != 0)
+			mark_unasked_members(&c);
 	}
 }
 

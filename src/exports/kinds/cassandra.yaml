@@ -27,6 +27,14 @@ address:
   nodetool: "-h HOST"
 options: "-h --host, --port"
 timeout: 15
+ask:
+  cassandra: |
+    nodetool netstats > state-HOST.txt
+member:
+  each: optional
+  ready: Mode=normal
+verifies:
+  members: those that you choose to name, with nodetool netstats
 trusts: one node's gossip is current, and no node lacks writes
 how: |
   nodetool describering KEYSPACE > describering-KEYSPACE.txt

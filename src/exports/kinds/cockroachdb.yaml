@@ -38,6 +38,14 @@ schemes:
   postgresql: "--url={url}"
 options: "--host --url, --format"
 timeout: 15
+ask:
+  cockroachdb: |
+    cockroach sql --format=records -e 'SELECT 1 AS answers' > state-HOST.txt
+member:
+  each: optional
+  ready: answers
+verifies:
+  members: those that you choose to name, with a query
 trusts: nodes with a liveness record are up and have caught up
 how: |
   cockroach sql --format=csv -e 'SHOW RANGES FROM DATABASE DB WITH DETAILS' > ranges.csv

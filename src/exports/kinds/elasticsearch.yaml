@@ -43,6 +43,15 @@ refused:
   other-lists: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
 relatives: "opensearch elastic es"
 timeout: 10
+ask:
+  elasticsearch: |
+    curl -sS 'http://HOST:9200/?pretty' > state-HOST.txt
+member:
+  each: optional
+  name: name
+  ready: cluster_uuid
+verifies:
+  members: those that you choose to name, with GET /
 trusts: the master has noticed every failed node
 how: |
   curl -sS 'http://HOST:9200/_cluster/state?local=true&filter_path=master_node,nodes,routing_table,metadata.cluster_coordination' > state.json
