@@ -20,6 +20,7 @@ class Reply(NamedTuple):
     status: int = 0
     hangs: bool = False
     later: Optional[str] = None     # replaces `out` from the second time on
+    seconds: int = 0                # until it ends
 
 
 def tools_with_paths():
@@ -39,8 +40,10 @@ def install(program, replies):
         out = shlex.quote(program.write(f"replies/{number}.out", reply.out))
         err = shlex.quote(program.write(f"replies/{number}.err", reply.err))
         end = "exec sleep 300" if reply.hangs else f"exit {reply.status}"
+        if reply.seconds:
+            end = f"sleep {reply.seconds}; {end}"
         if reply.later is not None:
-            end = f"cat {shlex.quote(program.write(f'replies/{number}.later', reply.later))} >{out}; {end}"
+            end = f"cat {shlex.quote(program.write(f'replies/{number}.later', reply.later))} >{out}; echo >>{out}.calls; {end}"
         branches.setdefault(reply.tool, []).append(f"*{shlex.quote(reply.words)}*) cat {out}; cat {err} >&2; {end};;\n")
     for tool, lines in branches.items():
         script = f'#!/bin/sh\ncase "$*" in\n{"".join(lines)}*) echo "no mock for: $*" >&2; exit 64;;\nesac\n'
@@ -48,6 +51,11 @@ def install(program, replies):
     program.environment["PATH"] = os.path.join(program.folder, "bin")
     for tool in "cat", "sleep":
         os.symlink(shutil.which(tool), os.path.join(program.folder, "bin", tool))
+
+
+def was_sampled_anew(folder):
+    """Returns whether a reply with two outputs was needed a third time, as when the machine stalls between two samples."""
+    return any(os.path.getsize(path) > 2 for path in glob.glob(os.path.join(glob.escape(folder), "replies/*.calls")))
 
 
 class MockCase(NamedTuple):

@@ -162,6 +162,8 @@ case("etcd-busy", "no number of entries is too many", ETCD, 0, LIST,
 case("etcd-new-member", "until it starts, it has no name to remember", ETCD + " --wait 30s", 0,
      Reply("etcdctl", "status", etcd_status(1, 2, 3)), LIST._replace(out=json.dumps({**json.loads(LIST.out), "members": [
          *json.loads(LIST.out)["members"], {"ID": 99, "peerURLs": ["http://10.0.0.4:2380"]}]}), later=LIST.out), text=("already down: +member-63",))
+case("slow-list", "a slow command must not stretch the moment", ZOOKEEPER.run(), 1, ZK._replace(seconds=2),
+     ZOOKEEPER.twice(1, 800, 1900), ZOOKEEPER.twice(2, 800, 1900), ZOOKEEPER.twice(3, 500, 900), text=("z3 lacks 1000",))
 case("new-epoch", "a new leader's Zxid has no transaction", ZOOKEEPER.run() + " --settled", 0, ZOOKEEPER.answer(1, 1 << 32), *at_rest(ZOOKEEPER))
 DELAYED = postgres_rows(3, 1, "1h"), *at_rest(POSTGRES)
 case("delayed", "it blocks nothing", POSTGRES.run() + " --settled", 0, *DELAYED)

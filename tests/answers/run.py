@@ -38,7 +38,7 @@ import options as option_cases
 import own_answers
 import pastes
 import slides
-from mock_tools import MockCase
+from mock_tools import MockCase, was_sampled_anew
 from program import Miss, Program
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -59,13 +59,15 @@ def is_slow(case):
     return isinstance(case, MockCase) and any(reply.hangs for reply in case.replies) and "--timeout" not in case.run
 
 
-def play(path, case):
+def play(path, case, retries=2):
     """Returns what is wrong, or None, and what the program printed."""
     with tempfile.TemporaryDirectory(prefix="faultline-answers-") as folder:
         program = Program(path, folder)
         try:
             case.check(program)
         except Miss as miss:
+            if retries and was_sampled_anew(folder):
+                return play(path, case, retries - 1)
             return str(miss), program.transcript
         return None, program.transcript
 

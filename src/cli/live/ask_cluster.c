@@ -43,13 +43,21 @@ static void read_answers(struct live_cluster *live, const struct import_poller *
 	live->outputs.answers = import_poller_answers(l, a, &live->outputs.nanswers);
 }
 
-/* Imports the first outputs, and again if only a lookup shows whose answers they are. */
-static void take_first_sample(const struct options *set, const word_list *paths, struct exports *e)
+/*
+ * Imports the first outputs, and again if only a lookup shows whose answers they are. If other
+ * commands took long meanwhile, it asks anew: even a slow member reaches an old position.
+ */
+static void take_first_sample(const struct options *set, struct import_poller *l,
+                              const word_list *paths, struct exports *e)
 {
 	import_sample(set, paths, e);
 	look_up_unknown_hosts(set->live->connection, &e->inv, &set->live->outputs);
-	if (!set->live->outputs.nlookups)
+	if (import_poller_has_old_positions(l)) {
+		import_poller_sample_again(l);
+		read_answers(set->live, l);
+	} else if (!set->live->outputs.nlookups) {
 		return;
+	}
 	exports_end(e);
 	begin_exports(e, set);
 	import_sample(set, paths, e);
@@ -75,7 +83,7 @@ static int answer_for_outputs(struct invocation in, struct connection *c, struct
 	begin_exports(&first, &in.set);
 	list_asked_hosts(&in, c, &hosts);
 	if (hosts.len || live.outputs.nanswers || import_poller_has_positions(l))
-		take_first_sample(&in.set, &words, &first);
+		take_first_sample(&in.set, l, &words, &first);
 	if (import_poller_has_positions(l)) {
 		import_poller_sample_again(l);
 		read_answers(&live, l);

@@ -55,7 +55,7 @@ struct import_poller {
 	struct strbuf failure;        /* the first failure of this round */
 	word_list noted;              /* the others that were printed */
 	struct arena arena;
-	double round_start, round_end, group_start; /* times from monotonic_now */
+	double round_start, group_start; /* times from monotonic_now */
 	bool interrupted;             /* a failure has ended this round: see `options.partial` */
 	bool has_failed;              /* the last complete round had a failure */
 	double next_round;            /* when it begins */
@@ -362,8 +362,7 @@ static bool end_round(struct import_poller *l, struct strbuf *trouble)
 	bool changed = false;
 
 	l->group = l->options.nruns;
-	l->round_end = monotonic_now();
-	l->next_round = l->round_end + pause_after_round(l);
+	l->next_round = monotonic_now() + pause_after_round(l);
 	for (size_t i = 0; i < l->options.nruns && !l->interrupted; i++) {
 		struct poll_output *o = &l->outputs[i];
 
@@ -591,13 +590,28 @@ bool import_poller_has_positions(const struct import_poller *l)
 	return false;
 }
 
+bool import_poller_has_old_positions(const struct import_poller *l)
+{
+	ARRAY_EACH(o, l->outputs, l->options.nruns)
+		if (has_positions(o) && o->run.variant_start + o->run.took + A_MOMENT < monotonic_now())
+			return true;
+	return false;
+}
+
+/* A tool takes about as long each time, so it is the starts that are a moment apart. */
+static void wait_for_next_sample(const struct import_poller *l)
+{
+	ARRAY_EACH(o, l->outputs, l->options.nruns)
+		while (has_positions(o) && monotonic_now() < o->run.variant_start + A_MOMENT)
+			sleep_briefly();
+}
+
 /* This continues the first round, so a server that was silent then stays so. */
 void import_poller_sample_again(struct import_poller *l)
 {
 	CLEANUP(sb_release) struct strbuf trouble = {0};
 
-	while (monotonic_now() < l->round_end + A_MOMENT)
-		sleep_briefly();
+	wait_for_next_sample(l);
 	sb_clear(&l->failure);
 	for (size_t i = 0; i < l->options.nruns; i++)
 		l->outputs[i].is_due = has_positions(&l->outputs[i]);

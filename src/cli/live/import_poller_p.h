@@ -41,7 +41,9 @@ struct import_poller_options {
 int import_poller_begin(struct import_poller **ret, const struct import_poller_options *options);
 /* Returns whether a command has worked whose output has positions in a log. */
 bool import_poller_has_positions(const struct import_poller *l);
-/* Runs these commands again, a second after the first round, and waits for them. */
+/* Returns whether one of these outputs is more than a second old. */
+bool import_poller_has_old_positions(const struct import_poller *l);
+/* Runs these commands again, a second after their last start, and waits for them. */
 void import_poller_sample_again(struct import_poller *l);
 /* Returns the answers to the questions. They belong to the arena. */
 const struct live_answer *import_poller_answers(const struct import_poller *l, struct arena *a,

@@ -22,7 +22,7 @@ schemes:
   mongodb: "{url}"
   mongodb+srv: "{url}"
 options: "--host"
-timeout: 10
+timeout: 15
 ask:
   mongodb: |
     mongosh --quiet --eval 'h = db.isMaster(); print("me:", h.me); print("serves:", h.ismaster || h.secondary || h.arbiterOnly); if (h.lastWrite) { t = h.lastWrite.opTime.ts; print("applied:", [t.high ?? t.t, t.low ?? t.i].map(function (n) { return (n < 0 ? n + 2 ** 32 : n).toString(16) }).join("/")) }' > state-HOST.txt
