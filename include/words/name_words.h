@@ -21,6 +21,8 @@ void sb_add_level_word(struct strbuf *sb, const struct model *m, uint8_t level, 
 void sb_add_place_level(struct strbuf *sb, const struct model *m, place_id p, bool many);
 /* Adds the shortest end of the path that is unique: "dc-b/rack-1". */
 void sb_add_place(struct strbuf *sb, const struct model *m, place_id p);
+/* Appends the name of a domain. One that could be read as a word or a number gets its level. */
+void add_plain_place(struct strbuf *sb, const struct model *m, place_id p);
 /* Adds "a, b and 3 more", with at most `most` places, services or shards. `add` writes each. */
 typedef void add_item_fn(struct strbuf *sb, const struct model *m, uint32_t id);
 void sb_add_list_of(struct strbuf *sb, const struct model *m, const uint32_t *ids, size_t n,

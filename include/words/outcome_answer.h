@@ -46,8 +46,6 @@ void answer_remove_subjects(struct answer_form *a);
 void answer_add_causes(struct answer_form *a, const struct outcome_table *t, enum detail detail);
 /* Adds `pauses` for the services that have paused in the last step. */
 void answer_add_pauses(struct answer_form *a, const struct outcome_table *t, enum detail detail);
-/* Adds a line for each fact in an explanation of words/why_words.h. */
-void answer_add_facts(struct answer_form *a, enum answer_label label, const char *explanation);
 
 /* ---- way_out_lines.c ---- */
 

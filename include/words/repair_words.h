@@ -23,9 +23,6 @@ typedef VEC(struct repair_group) repair_group_list;
 /* Groups the replicas of a result by service and fate. Those that were replaced come first. */
 void group_repairs(const struct state *s, const struct repair_result *r, repair_group_list *ret);
 
-/* These add facts with "; " between them: those about a group, and about the fullest machine. */
-void sb_add_repair(struct strbuf *sb, const struct state *s, const struct repair_group *g);
-void sb_add_fullest(struct strbuf *sb, const struct state *s, const struct repair_result *r);
 /* Adds the facts about the first group of the last step, and how many more there are. */
 void sb_add_first_repair(struct strbuf *sb, const struct state *s);
 /* Writes the time of a repair in whole seconds, rounded up. Returns `out`. */

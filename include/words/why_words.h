@@ -5,14 +5,12 @@
 #ifndef WORDS_WHY_WORDS_H
 #define WORDS_WHY_WORDS_H
 
+#include "analysis/reasons.h"
 #include "base/strbuf.h"
 #include "engine/state.h"
 #include "model/model.h"
 
 /* `w` is the result of state_why for `shard`. w->replicas may be NULL. */
-
-/* Returns whether the system chooses the machines with a copy. Then each has some of the data. */
-bool has_chosen_machines(const struct model *m, uint32_t shard);
 
 /* Adds a complete explanation, never empty: "the primary is unavailable". */
 void why_sentence(struct strbuf *sb, const struct shard_why *w);
@@ -20,10 +18,6 @@ void why_sentence(struct strbuf *sb, const struct shard_why *w);
 /* Each adds one part of the explanation, even if nothing is wrong. */
 void why_write(struct strbuf *sb, const struct shard_why *w);
 void why_read(struct strbuf *sb, const struct shard_why *w);
-/* Adds "v3 is back, but has no vote until 'repair' (vault operator unseal)". */
-void why_incomplete(struct strbuf *sb, const struct shard_why *w);
-/* Adds why replicas don't count although their machines are up, or nothing. */
-void why_members_wait(struct strbuf *sb, const struct shard_why *w);
 void why_data(struct strbuf *sb, const struct shard_why *w);
 
 /* Adds the parts of the RTO, if it has any: "detect 9 s + elect 2 s + reroute 60 s". */

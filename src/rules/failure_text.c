@@ -8,15 +8,6 @@
 
 #define PLACES_NAMED 4
 
-void add_plain_place(struct strbuf *sb, const struct model *m, place_id p)
-{
-	const char *name = place_name(m, p);
-	const bool is_unclear = strlen(name) < 2 || !name[strspn(name, "0123456789")] ||
-	                        (p < m->ndomains && is_unknown_domain(m, p));
-
-	sb_add_phrase(sb, m, is_unclear ? "{domain %u}" : "{place %u}", p);
-}
-
 static void clear_failures(struct finding_text *w)
 {
 	vec_clear(&w->failed);

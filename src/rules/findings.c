@@ -55,7 +55,7 @@ static domain_id find_unknown_domain(const struct check *c, const struct finding
 	return NO_DOMAIN;
 }
 
-static const char **list_reasons(const struct check *c, const struct finding_text *w)
+static const char **list_details(const struct check *c, const struct finding_text *w)
 {
 	const struct strbuf *first = w->why.len ? &w->why : &w->further_why;
 
@@ -158,7 +158,7 @@ struct diag *report_text(const struct check *c, const char *code, struct src_pos
 	d->requirement = w->requirement;
 	d->is_about_placement = w->is_about_placement;
 	explain_unknown_location(c, w);
-	d->details = list_reasons(c, w);
+	d->details = list_details(c, w);
 	d->hint = w->hint.len ? *share_text(c, &w->hint) : NULL;
 	d->alternative = w->alternative.len ? *share_text(c, &w->alternative) : NULL;
 	d->assumption = w->assumption.len ? *share_text(c, &w->assumption) : NULL;

@@ -118,33 +118,6 @@ static const char *stopped_quorum(const struct model *m, const struct shard_why 
 	return why->unmet.service == NO_SERVICE ? NULL : m->services[why->unmet.service].quorum_name;
 }
 
-/* Returns whether its replicas are systems themselves, and too many members of one have failed. */
-static bool has_stopped_part(const struct model *m, const struct shard_why *why)
-{
-	return why->unmet.service != NO_SERVICE && why->unmet.within != NO_DOMAIN &&
-	       is_part_of_service(&m->services[why->unmet.service]);
-}
-
-/* Appends why the service of the root cause, which is the current one of `c`, misses its target. */
-static void add_own_reason(const struct check *c, const struct root_cause *cause,
-                           const struct finding_text *w, const char *subject, struct strbuf *sb)
-{
-	const char *quorum = stopped_quorum(c->m, &cause->why);
-
-	if (cause->target == TARGET_DATA) {
-		if (*c->of_service)
-			sb_addf(sb, "in %s, ", subject);
-		add_loss_reason(c, w, &cause->why, sb);
-	} else if (quorum) {
-		sb_add_phrase(sb, NULL, "%s loses the quorum of its {text %s}", subject, quorum);
-	} else if (has_stopped_part(c->m, &cause->why)) {
-		sb_add_phrase(sb, c->m, "%s has too few copies left inside {place %u}", subject,
-		              cause->why.unmet.within);
-	} else {
-		add_stop_reason(w, &cause->why, subject, sb);
-	}
-}
-
 /* Sets the fix for the service of the root cause, which is the current one of `c`. */
 static void hint_root_cause(const struct check *c, const struct survive_goal *goal,
                             const struct root_cause *cause, struct finding_text *w)
@@ -184,7 +157,7 @@ void explain_root_cause(const struct check *c, const struct survive_goal *goal,
 	struct check root = *c;
 
 	if (cause->needed == NO_SERVICE) {
-		add_own_reason(c, cause, w, "it", &w->why);
+		add_failure_reason(&w->why, c, w, &cause->why, cause->target);
 		hint_root_cause(c, goal, cause, w);
 		return;
 	}
@@ -199,7 +172,7 @@ void explain_root_cause(const struct check *c, const struct survive_goal *goal,
 	else
 		sb_add_phrase(&w->why, c->m, "it needs {service %u}, which waits for {service %u}",
 		              cause->needed, cause->service);
-	add_own_reason(&root, cause, w, sb_text(&name), &w->further_why);
+	add_failure_reason(&w->further_why, &root, w, &cause->why, cause->target);
 	if (cause->needed == cause->service && is_only_outlined(&root, goal, cause->shard)) {
 		sb_add_phrase(&w->hint, c->m, "list where {service %u} runs, in more than one {kind %u}",
 		              cause->service, widest_level(goal));

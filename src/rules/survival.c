@@ -87,7 +87,7 @@ static void describe_stop(const struct check *c, uint32_t shard, struct finding_
 	evaluate_why(c->engine, shard, counterexample_transition(c->a, shard, &s->broken_by[target]),
 	             &why);
 	describe_failure(c, shard, &s->broken_by[target], "stops", ret);
-	add_stop_reason(ret, &why, "it", &ret->why);
+	add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
 	hint_availability(c, shard, goal_of(c), s, ret);
 	identify_missed(c, shard, ret);
 	identify_outage(c, ret, &why.outcome);
@@ -110,7 +110,7 @@ static void describe_loss(const struct check *c, uint32_t shard, struct finding_
 		sb_add(&ret->further_why, "the leader may have moved there");
 	}
 	describe_failure(c, shard, w, loss_words(why.outcome.data), ret);
-	add_loss_reason(c, ret, &why, &ret->why);
+	add_failure_reason(&ret->why, c, ret, &why, TARGET_DATA);
 	hint_durability(c, shard, goal_of(c), ret);
 	identify_missed(c, shard, ret);
 	identify_loss(c, ret, why.outcome.data);
@@ -281,7 +281,7 @@ static const char *explain_broken(const struct check *c, uint32_t shard, struct 
 	evaluate_why(c->engine, shard, class_of(c, shard)->start, &why);
 	if (!is_yes_or_partial(why.outcome.writes) || !is_yes_or_partial(why.outcome.reads)) {
 		vec_clear(&ret->failed);
-		add_stop_reason(ret, &why, "it", &ret->why);
+		add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
 		identify_outage(c, ret, &why.outcome);
 		return is_yes_or_partial(why.outcome.writes) ? "serves no reads" : "accepts no writes";
 	}

@@ -137,3 +137,15 @@ void sb_add_money(struct strbuf *sb, const struct model *m, double price)
 		sb_add_clean(sb, m->currency, strlen(m->currency));
 	}
 }
+
+void add_plain_place(struct strbuf *sb, const struct model *m, place_id p)
+{
+	const char *name = place_name(m, p);
+	const bool is_unclear = strlen(name) < 2 || !name[strspn(name, "0123456789")] ||
+	                        (p < m->ndomains && is_unknown_domain(m, p));
+
+	if (is_unclear)
+		sb_add_places(sb, m, &p, 1);
+	else
+		sb_add_place(sb, m, p);
+}

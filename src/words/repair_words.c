@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
+#include "words/step_lines.h"
 
 /* Orders by service, and what was replaced before what waits. */
 static int by_service_and_fate(const void *a, const void *b)
@@ -118,11 +119,10 @@ static void add_reason(struct strbuf *sb, const struct state *s, const struct re
 }
 
 /*
- * Adds "3 new replicas of vms on h2, h3 and h4; begins after 10 min, done after 32 min at the
- * earliest", or "2 replicas of vms are not replaced: ceph waits for r1, because the whole rack has
- * failed".
+ * Adds "3 new replicas of vms on h2, h3 and h4", or "2 replicas of vms are not replaced: ceph waits
+ * for r1, because the whole rack has failed".
  */
-void sb_add_repair(struct strbuf *sb, const struct state *s, const struct repair_group *g)
+static void add_repair(struct strbuf *sb, const struct state *s, const struct repair_group *g)
 {
 	const struct model *m = engine_model(state_engine(s));
 	const struct lost_replica *first = &state_repair_result(s)->replicas[g->first];
@@ -141,8 +141,11 @@ void sb_add_repair(struct strbuf *sb, const struct state *s, const struct repair
 		sb_add_phrase(sb, m, "%u {kinds %u}", g->machines, m->domains[g->named[0]].level);
 	else
 		sb_add_list_of(sb, m, g->named, g->machines, g->machines, sb_add_place);
-	sb_add(sb, "; ");
-	/* "begins after 10 min, done after 32 min at the earliest" */
+}
+
+/* Adds "begins after 10 min, done after 32 min at the earliest". */
+static void add_times(struct strbuf *sb, const struct state *s, const struct repair_group *g)
+{
 	duration after = engine_model(state_engine(s))->services[g->service].repair.after;
 	duration done = state_repair_time(s, g->service);
 	char text[32];
@@ -159,8 +162,13 @@ void sb_add_first_repair(struct strbuf *sb, const struct state *s)
 	CLEANUP(vec_release) repair_group_list shards = {0};
 
 	group_repairs(s, state_repair_result(s), &shards);
-	if (shards.len)
-		sb_add_repair(sb, s, &shards.at[0]);
+	if (!shards.len)
+		return;
+	add_repair(sb, s, shards.at);
+	if (!shards.at->wait) {
+		sb_add(sb, "; ");
+		add_times(sb, s, shards.at);
+	}
 	if (shards.len > 1)
 		sb_addf(sb, " (and %zu more)", shards.len - 1);
 }
@@ -179,23 +187,33 @@ static const struct service *service_on(const struct model *m, domain_id machine
 	return NULL;
 }
 
-/* Adds "the fullest host is h2: 60 % before, 80 % now", or nothing if no capacity is known. */
-void sb_add_fullest(struct strbuf *sb, const struct state *s, const struct repair_result *r)
+static void add_fullest(struct answer_form *a, const struct fullness *f)
 {
-	const struct model *m = engine_model(state_engine(s));
-	const struct fullness *f = &r->fullest;
+	const struct service *sv = service_on(a->model, f->machine);
+	const uint8_t level = a->model->domains[f->machine].level;
 
-	if (f->machine == NO_DOMAIN)
-		return;
-	const struct service *sv = service_on(m, f->machine);
-	uint8_t level = m->domains[f->machine].level;
-	sb_add_phrase(sb, m, "the fullest {kind %u} is {place %u}: %.0f%% before, %.0f%% now", level,
-	              f->machine, 100 * f->before / f->capacity, 100 * f->now / f->capacity);
-	if (sv && sv->repair.fill < 100) {
-		sb_add(sb, "; ");
-		add_system(sb, sv);
-		sb_add_phrase(sb, m, " fills no {kind %u} above %u%%", level, sv->repair.fill);
-	}
+	answer_line(a, LABEL_REPAIRS, "the fullest {kind %u} is {place %u}: %.0f%% before, %.0f%% now",
+	            level, f->machine, 100 * f->before / f->capacity, 100 * f->now / f->capacity);
+	if (sv && sv->repair.fill < 100)
+		answer_line(a, LABEL_REPAIRS, "%s fills no {kind %u} above %u%%",
+		            TEXT(&a->arena, add_system, sv), level, sv->repair.fill);
 	if (sv && sv->repair.full)
-		sb_add_phrase(sb, NULL, "; {text %s}", sv->repair.full);
+		answer_line(a, LABEL_REPAIRS, "{text %s}", sv->repair.full);
+}
+
+void answer_add_repairs(struct answer_form *a, const struct state *s)
+{
+	const struct repair_result *r = state_repair_result(s);
+	CLEANUP(vec_release) repair_group_list groups = {0};
+
+	if (!r)
+		return;
+	group_repairs(s, r, &groups);
+	VEC_EACH(group, &groups) {
+		answer_line(a, LABEL_REPAIRS, "%s", TEXT(&a->arena, add_repair, s, group));
+		if (!group->wait)
+			answer_line(a, LABEL_REPAIRS, "%s", TEXT(&a->arena, add_times, s, group));
+	}
+	if (r->fullest.machine != NO_DOMAIN)
+		add_fullest(a, &r->fullest);
 }

@@ -3,7 +3,6 @@
 
 #include "words/no_effect.h"
 #include "words/outcome_answer.h"
-#include "words/repair_words.h"
 
 enum { MOST_PLACES = 3 };
 
@@ -58,23 +57,4 @@ void answer_add_idle_actions(struct answer_form *a, const struct state *s, const
 		sb_add_action(&action, engine_model(state_engine(s)), &step->actions[i]);
 		answer_line(a, LABEL_NO_EFFECT, "'%s': %s", sb_text(&action), sb_text(&why));
 	}
-}
-
-void answer_add_repairs(struct answer_form *a, const struct state *s)
-{
-	const struct repair_result *r = state_repair_result(s);
-	CLEANUP(vec_release) repair_group_list groups = {0};
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	if (!r)
-		return;
-	group_repairs(s, r, &groups);
-	VEC_EACH(group, &groups) {
-		sb_clear(&text);
-		sb_add_repair(&text, s, group);
-		answer_add_facts(a, LABEL_REPAIRS, sb_text(&text));
-	}
-	sb_clear(&text);
-	sb_add_fullest(&text, s, r);
-	answer_add_facts(a, LABEL_REPAIRS, sb_text(&text));
 }

@@ -7,8 +7,8 @@
 #include "report/report_p.h"
 #include "report/whatif.h"
 #include "report/whatif/whatif_p.h"
-#include "words/start_circle.h"
 #include "words/load_words.h"
+#include "words/reason_words.h"
 #include "words/repair_words.h"
 
 /* ---- steps and states as JSON ---- */
@@ -78,11 +78,11 @@ static void json_members_only_in(struct json *j, const char *key, const struct m
 static void add_explanation(struct strbuf *sb, const struct state *s, uint32_t shard)
 {
 	CLEANUP(shard_why_release) struct shard_why w = explain_shard(s, shard);
-	CLEANUP(sb_release) struct strbuf circle = {0};
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = &w};
 
-	why_sentence(sb, &w);
-	if (why_start_circle(&circle, s, shard))
-		sb_addf(sb, "; %s", sb_text(&circle));
+	list_reasons(&reasons);
+	list_start_circle(&reasons, s);
+	sb_add_reasons(sb, &reasons);
 }
 
 void json_outcome(struct json *j, const struct state *s, uint32_t shard)

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "lib/given.h"
-#include "words/start_circle.h"
+#include "words/reason_words.h"
 #include "words/why_words.h"
 
 struct fixture {
@@ -544,6 +544,16 @@ static void a_chain_of_needs__is_followed_to_the_first_link_that_broke(void **st
 	assert_first_link("drain a b", "etcd: only 1 of the 2 replicas needed to read or write is available");
 	assert_first_link("drain c3", "db: its only replica is unavailable");
 	assert_first_link("isolate c2", "db: available, but unreachable from this side of the partition");
+}
+
+static bool why_start_circle(struct strbuf *sb, const struct state *s, uint32_t shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
+
+	list_start_circle(&reasons, s);
+	sb_add_reasons(sb, &reasons);
+	return reasons.all.len;
 }
 
 static void assert_circle(const char *services, const char *expected)

@@ -5,7 +5,7 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "words/outcome_answer.h"
-#include "words/why_words.h"
+#include "words/reason_words.h"
 
 #define ROOMY_PANE_H 12 /* has a blank row between a table and its labeled lines */
 
@@ -95,11 +95,12 @@ static void write_reasons(struct lines *ls, const struct ui *ui, int width, int 
 	const uint32_t shard = row_of_line(v, line)->first;
 	CLEANUP(shard_why_release) struct shard_why why = explain_shard(ui->state, shard);
 	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
-	CLEANUP(sb_release) struct strbuf text = {0}, name = {0};
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
+	CLEANUP(sb_release) struct strbuf name = {0};
 	const size_t first = ls->all.len;
 
-	why_sentence(&text, &why);
-	answer_add_facts(&a, LABEL_WHY, sb_text(&text));
+	list_reasons(&reasons);
+	answer_add_reasons(&a, &reasons);
 	sb_add_shard_brief(&name, ui, shard);
 	for (size_t i = 0; i < a.lines.len; i++)
 		a.lines.at[i].subject = answer_text(&a, "{text %s}", sb_text(&name));

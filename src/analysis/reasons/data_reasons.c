@@ -1,0 +1,159 @@
+/* data_reasons - which data of a shard is lost or at risk */
+#include "analysis/reasons/reasons_p.h"
+
+bool has_chosen_machines(const struct model *m, uint32_t shard)
+{
+	uint32_t copies = shard_semantics(m, shard)->copies.all;
+
+	return copies && copies < shard_size(m, shard);
+}
+
+/* ---- a loss in the last step ---- */
+
+static void add_recent_loss(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+	const bool leader_acknowledges = semantics_of(why)->quorums.ack_rule == ACK_LEADER;
+	const uint32_t all = why->set_before, lost = why->set_lost, unflushed = why->set_unflushed;
+
+	if (why->set_discarded && leader_acknowledges && why->viewpoint == NO_PEER)
+		add_reason(list, REASON_OLD_LEADER_ALONE);
+	else if (why->set_discarded)
+		add_reason(list, REASON_CONTINUED_WITHOUT, .have = why->set_discarded, .of = all);
+	else if (why->voted_empty && unflushed < all && !lost)
+		add_reason(list, REASON_HOLDER_REPLACED, .have = why->voted_empty);
+	else if (why->copied_loss)
+		add_reason(list, REASON_COPIED_LOSS);
+	else if (unflushed && !lost)
+		add_reason(list, unflushed == all ? REASON_ALL_UNFLUSHED : REASON_SOME_UNFLUSHED,
+		           .have = unflushed, .of = all);
+	else if (!lost)
+		add_reason(list, REASON_OTHER_SIDE_FAILED);
+	else if (leader_acknowledges && !why->outcome.fallback)
+		add_reason(list, REASON_LEADER_FAILED);
+	else
+		add_reason(list, lost == all ? REASON_ALL_HOLDERS_FAILED : REASON_SOME_HOLDERS_FAILED,
+		           .have = lost, .of = all);
+}
+
+static void add_stale_data(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+	const struct semantics *sem = semantics_of(why);
+	enum reason_kind kind = REASON_LAGGING_COPIES;
+
+	if (why->leader_lagged && why->set_discarded)
+		kind = sem->has_leader ? REASON_LAGGING_LEADER : REASON_LAGGING_SURVIVORS;
+	else if (why->min_fragments > 1)
+		kind = REASON_LAGGING_FRAGMENTS;
+	add_reason(list, kind, .have = why->copies_present, .time = sem->lag);
+}
+
+static void add_backup(struct reason_list *list)
+{
+	const struct outcome *o = &list->why->outcome;
+	enum reason_kind kind = REASON_BACKUP_REMAINS;
+
+	if (o->overwritten)
+		kind = o->accepted ? REASON_BACKUP_AFTER_START : REASON_BACKUP_AFTER_OVERWRITE;
+	else if (o->restored)
+		kind = REASON_BACKUP_RESTORED;
+	add_reason(list, kind, .time = semantics_of(list->why)->backup_interval);
+}
+
+static void add_total_loss(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+	const struct outcome *o = &why->outcome;
+	const bool is_some = has_chosen_machines(why->model, why->shard);
+
+	if (o->overwritten && o->accepted)
+		add_reason(list, REASON_STARTED_EMPTY);
+	else if (o->overwritten && semantics_of(why)->empty == EMPTY_LEADS)
+		add_reason(list, REASON_LEADER_BACK_EMPTY);
+	else if (o->overwritten)
+		add_reason(list, REASON_EMPTY_LEADER_ELECTED, .have = why->voted_empty);
+	else if (o->lost_for_good)
+		add_reason(list, is_some ? REASON_SOME_DATA_GONE : REASON_DATA_GONE);
+	else if (!why->copies_present)
+		add_reason(list, is_some ? REASON_SOME_DATA_OFFLINE : REASON_DATA_OFFLINE);
+	else
+		add_reason(list, REASON_FRAGMENTS_OFFLINE, .have = why->copies_present,
+		           .need = why->min_fragments);
+}
+
+/* ---- a data verdict ---- */
+
+static const struct {
+	enum reason_kind of_storage;
+	void (*add_loss_of_step)(struct reason_list *list);
+	enum reason_kind earlier;
+	enum reason_kind resumed, cost; /* for a permanent loss; equal if one reason says both */
+} by_verdict[DATA_VERDICTS] = {
+	[DATA_SAFE] = {.of_storage = REASON_STORAGE_SAFE},
+	[DATA_RECENT_LOST] = {REASON_STORAGE_RECENT, add_recent_loss, REASON_EARLIER_RECENT,
+	                      REASON_RESUMED_WITHOUT_RECENT, REASON_THOSE_LOST},
+	[DATA_STALE] = {REASON_STORAGE_STALE, add_stale_data, REASON_EARLIER_STALE,
+	                REASON_RESUMED_STALE, REASON_UNRECEIVED_LOST},
+	[DATA_BACKUP] = {REASON_STORAGE_BACKUP, add_backup, REASON_EARLIER_BACKUP,
+	                 REASON_RESUMED_FROM_BACKUP, REASON_LOST_SINCE_BACKUP},
+	[DATA_LOST] = {REASON_STORAGE_LOST, add_total_loss, REASON_EARLIER_OFFLINE,
+	               REASON_RESUMED_EMPTY, REASON_RESUMED_EMPTY},
+};
+
+bool loses_writes_of_sides(const struct shard_why *why)
+{
+	const uint8_t data = why->outcome.data;
+
+	if (why->step_data == data || why->remembered_data == data || why->final_data == data)
+		return false;
+	return why->apart;
+}
+
+void list_loss_of_step(struct reason_list *list)
+{
+	by_verdict[list->why->outcome.data].add_loss_of_step(list);
+}
+
+static void list_loss(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+	const uint8_t data = why->outcome.data;
+	const bool is_permanent = why->final_data == data;
+	const bool has_resumed = why->outcome.writes != ANSWER_NO;
+
+	if (loses_writes_of_sides(why)) {
+		add_reason(list, REASON_SIDES_WILL_LOSE);
+	} else if (why->step_data == data) {
+		list_loss_of_step(list);
+		if (is_permanent)
+			add_reason(list, has_resumed ? REASON_LOST_BY_RESUMING : REASON_MISSING_LOST);
+	} else if (!is_permanent) {
+		add_reason(list, by_verdict[data].earlier);
+	} else if (data == DATA_RECENT_LOST && !has_resumed) {
+		/* the only member that had them was removed, for example */
+		add_reason(list, REASON_RECENT_LOST);
+	} else {
+		add_reason(list, by_verdict[data].resumed);
+		add_reason(list, by_verdict[data].cost);
+	}
+}
+
+void list_data_reasons(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+	const bool is_elsewhere = semantics_of(why)->data_in != DATA_IN_MEMBERS;
+
+	if (is_elsewhere && first_storage(why->model, service_of(why)))
+		add_reason(list, by_verdict[why->outcome.data].of_storage);
+	else if (is_elsewhere)
+		add_reason(list, REASON_NO_OWN_DATA);
+	else if (why->outcome.data != DATA_SAFE)
+		list_loss(list);
+	else if (!why->min_fragments)
+		add_reason(list, REASON_NO_DATA);
+	else if (why->set_lost)
+		add_reason(list, REASON_STILL_SAFE, .have = why->set_lost, .of = why->set_before);
+	else
+		add_reason(list, REASON_SAFE);
+}

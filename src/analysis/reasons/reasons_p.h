@@ -1,0 +1,80 @@
+/* reasons - shared by the files that list the reasons of one topic each */
+#ifndef ANALYSIS_REASONS_REASONS_P_H
+#define ANALYSIS_REASONS_REASONS_P_H
+
+#include "analysis/reasons.h"
+
+static inline const struct semantics *semantics_of(const struct shard_why *why)
+{
+	return shard_semantics(why->model, why->shard);
+}
+
+static inline const struct service *service_of(const struct shard_why *why)
+{
+	return &why->model->services[model_service_of(why->model, why->shard)];
+}
+
+static inline place_id place_of(const struct shard_why *why, uint32_t replica)
+{
+	return shard_places(why->model, why->shard)[replica];
+}
+
+static inline enum member_noun member_of(const struct shard_why *why)
+{
+	return why->min_fragments ? NOUN_REPLICA : NOUN_INSTANCE;
+}
+
+/* ---- reason_list.c ---- */
+
+/* Appends a reason with a copy of its `ids`, unless the list has it. */
+void push_reason(struct reason_list *list, struct reason reason);
+/* add_reason(list, REASON_PAUSED, .have = 2) */
+#define add_reason(list, ...) push_reason((list), (struct reason){.kind = __VA_ARGS__})
+
+/* ---- quorum_reasons.c ---- */
+
+/*
+ * Lists the terms of the quorum expression that explain the answer: all of them for yes, otherwise
+ * those that fail or hold only partially. Returns whether there are any. `with_other`: writes and
+ * reads are both explained, so a term that they share is about both.
+ */
+bool list_quorum_terms(struct reason_list *list, enum about about, bool with_other);
+/* The same for the expression that acknowledges writes. Skips terms that are also in `write`. */
+void list_ack_terms(struct reason_list *list);
+bool has_ack_terms(const struct shard_why *why);
+
+/* ---- need_reasons.c ---- */
+
+/* The dependencies that stop writes or reads, make some requests fail, or make reads stale. */
+void list_blocking_needs(struct reason_list *list);
+void list_limiting_needs(struct reason_list *list, enum about about);
+void list_stale_needs(struct reason_list *list);
+/*
+ * The decision that the shard can't make without a dependency, such as electing a leader. If it
+ * `lacks_votes` anyway, only a decision that would help.
+ */
+void list_blocked_decision(struct reason_list *list, bool lacks_votes);
+/* Adds a reason with the dependency that keeps members from being added, replaced and repaired. */
+void add_need_of_members(struct reason_list *list, struct reason reason);
+/* The elections and changes of members that wait for a dependency. */
+void list_blocked_changes(struct reason_list *list);
+/* Replicas that don't serve because of a dependency, at the start or in their own domain. */
+void list_inactive_replicas(struct reason_list *list);
+
+/* ---- member_reasons.c: replicas that don't count although their machines are up ---- */
+
+bool has_waiting_replicas(const struct shard_why *why);
+void list_waiting_replicas(struct reason_list *list);
+void list_former_members(struct reason_list *list);
+void list_empty_replicas(struct reason_list *list);
+void list_paused_members(struct reason_list *list);
+void list_incomplete_members(struct reason_list *list, bool with_repair);
+
+/* ---- data_reasons.c ---- */
+
+/* How the last step has lost data of the shard's own. It must have lost some. */
+void list_loss_of_step(struct reason_list *list);
+/* Returns whether no data is missing yet, but only one side of a partition will keep its writes. */
+bool loses_writes_of_sides(const struct shard_why *why);
+
+#endif

@@ -1,0 +1,146 @@
+/* row_reasons - what the row of a shard in a table leaves open */
+#include "analysis/reasons/reasons_p.h"
+
+/* ---- requests ---- */
+
+static void list_wait(struct reason_list *list, uint32_t awaited)
+{
+	const struct shard_why *why = list->why;
+
+	if (why->unserved)
+		add_reason(list, REASON_NEEDS_BESIDE, .service = awaited);
+	else if (why->frozen_stop && why->need_freezes)
+		add_reason(list, REASON_NEEDS_FOR_FAILOVER, .service = awaited);
+	if (why->unmet.elsewhere)
+		add_reason(list, REASON_NEED_ACROSS_PARTITION, .service = awaited);
+}
+
+static void list_leaders(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+	const place_id leaders[] = {place_of(why, why->speakers[0]), place_of(why, why->speakers[1])};
+
+	if (semantics_of(why)->has_leader && why->outcome.sides <= 2)
+		add_reason(list, REASON_TWO_LEADERS, .ids = leaders, .nids = 2);
+}
+
+/* Returns a term under which some domain lacks its local quorum, or NULL. */
+static const struct term_result *find_partial_term(const struct shard_why *why)
+{
+	const struct verdict_why *const quorums[] = {&why->write, &why->ack, &why->read};
+
+	ARRAY_EACH(quorum, quorums, COUNT_OF(quorums))
+		ARRAY_EACH(term, (*quorum)->tallies, (*quorum)->ntallies)
+			if (term->partial && term->short_domain != NO_DOMAIN)
+				return term;
+	return NULL;
+}
+
+static void list_failing_requests(struct reason_list *list)
+{
+	const struct outcome *o = &list->why->outcome;
+	const struct term_result *term = find_partial_term(list->why);
+
+	if (term && is_running(o)) {
+		const uint32_t others = term->of - term->have - 1;
+
+		add_reason(list, others ? REASON_NO_LOCAL_QUORUMS : REASON_NO_LOCAL_QUORUM,
+		           .place = term->short_domain, .others = others);
+	} else if (o->writes == ANSWER_YES) {
+		list_read_reasons(list);
+	} else {
+		list_write_reasons(list);
+	}
+}
+
+/* ---- data ---- */
+
+static void list_lost_writes(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+	const struct outcome *o = &why->outcome;
+
+	if (why->sides_met || why->side_stopped_writing)
+		add_reason(list, REASON_ONE_SIDE_WON);
+	else if (o->data == DATA_BACKUP)
+		add_reason(list, REASON_BACKUP_WAS_LEFT);
+	else if (why->leader_lagged && o->leader < why->nreplicas)
+		add_reason(list, REASON_TOOK_OVER_BEHIND, .place = place_of(why, o->leader));
+	else if (why->step_data != o->data)
+		add_reason(list, REASON_RESUMED_EARLIER);
+	else if (o->data == DATA_RECENT_LOST && !why->set_unflushed && !why->voted_empty)
+		add_reason(list, REASON_WENT_ON_WITHOUT);
+	else
+		list_loss_of_step(list);
+}
+
+static void list_unsafe_data(struct reason_list *list, const struct situation *now)
+{
+	const struct shard_why *why = list->why;
+	const bool are_only_down =
+		why->outcome.live < why->nreplicas && !why->set_unflushed && !why->apart;
+
+	if (semantics_of(why)->data_in != DATA_IN_MEMBERS)
+		list_data_reasons(list);
+	else if (now->troubles & TROUBLE_WRITES_LOST)
+		list_lost_writes(list);
+	else if (why->outcome.data == DATA_RECENT_LOST && are_only_down)
+		add_reason(list, REASON_HOLDERS_DOWN);
+	else if (why->step_data == why->outcome.data)
+		list_loss_of_step(list);
+	else
+		list_data_reasons(list);
+}
+
+/* Recent writes are at risk in most outages. Any other loss needs a reason. */
+static bool needs_reason_for_data(const struct situation *now)
+{
+	if (now->troubles & TROUBLE_SPLIT)
+		return false;
+	if (now->troubles & (TROUBLE_WRITES_LOST | TROUBLE_DATA_LOST))
+		return true;
+	if (!(now->troubles & TROUBLE_WRITES_AT_RISK))
+		return false;
+	return is_running(&now->outcome) || now->outcome.data == DATA_BACKUP;
+}
+
+/* ---- a row ---- */
+
+void list_problem_reasons(struct reason_list *list, const struct state *s,
+                          const struct situation *now)
+{
+	const bool is_failing = now->troubles & (STOP_TROUBLES | TROUBLE_SOME_CLIENTS);
+
+	if (now->troubles & TROUBLE_SPLIT)
+		list_leaders(list);
+	else if (now->waits_for != NO_SERVICE)
+		list_wait(list, now->waits_for);
+	else if (now->limited_by != NO_SERVICE)
+		add_reason(list, REASON_NEEDS, .ids = &now->limited_by, .nids = 1);
+	else if (is_failing && now->quorum.margin != QUORUM_LOST && !list->why->waiting)
+		list_failing_requests(list);
+	if (has_waiting_replicas(list->why))
+		list_waiting_replicas(list);
+	list_former_members(list);
+	list_empty_replicas(list);
+	list_paused_members(list);
+	list_incomplete_members(list, false);
+	list_start_circle(list, s);
+	if (needs_reason_for_data(now))
+		list_unsafe_data(list, now);
+}
+
+void list_smaller_quorum(struct reason_list *list, const struct quorum_count *quorum)
+{
+	const struct shard_why *why = list->why;
+	uint32_t listed = 0;
+
+	if (quorum->unit != UNIT_VOTES || quorum->margin == QUORUM_LOST)
+		return;
+	if (!counts_current_members(semantics_of(why)))
+		return;
+	ARRAY_EACH(role, shard_roles(why->model, why->shard), shard_size(why->model, why->shard))
+		listed += role_info[*role].votes;
+	if (quorum->of < listed && 2 * quorum->needed <= listed)
+		add_reason(list, REASON_VOTERS_REMOVED);
+}
