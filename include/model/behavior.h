@@ -24,6 +24,17 @@ struct behavior_choice {
 
 #define MAX_BEHAVIOR_CHOICES 8
 
+/* Ways in which more failures can leave a shard better off: see engine/shortcuts.h. */
+enum recovery_way {
+	RECOVERY_PROMOTION = 1 << 0,  /* a standby takes over when writes would stop */
+	RECOVERY_ELECTION = 1 << 1,   /* a lagging replica becomes the leader */
+	RECOVERY_FALLBACK = 1 << 2,   /* weaker quorums apply */
+	RECOVERY_NEW_VOTER = 1 << 3,  /* a quorum gives the seat of a failed voter to a standby */
+	RECOVERY_MEMBERSHIP = 1 << 4, /* failed members no longer count in later steps */
+	RECOVERY_STANDBY = 1 << 5,    /* a standby can take over, if only with an operator */
+};
+typedef uint8_t recovery_set;
+
 struct behavior_key {
 	const char *name;
 	enum behavior_type type;
@@ -36,6 +47,7 @@ struct behavior_key {
 	const char *default_help; /* describes a default that the loader derives; or NULL */
 	uint32_t least, most;
 	struct behavior_choice choices[MAX_BEHAVIOR_CHOICES + 1]; /* end with a NULL word */
+	recovery_set may_recover[MAX_BEHAVIOR_CHOICES]; /* what each value of a word makes possible */
 	bool has_own_reader; /* its meaning depends on the replicas, so it is read with them */
 	/* no parameter may have this name; never set it for a new key, because files may use that */
 	bool is_reserved;

@@ -47,6 +47,8 @@ KEY(STALE, "stale", BEHAVIOR_WORD, MEMBER(stale), .preset = "none", .is_reserved
 		 "down. Uncommitted writes may be lost if the leader stops."}))
 
 KEY(FAILOVER, "failover", BEHAVIOR_WORD, MEMBER(failover), .preset = "auto", .is_reserved = true,
+	.may_recover = {[FAILOVER_AUTO] = RECOVERY_PROMOTION, [FAILOVER_QUORUM] = RECOVERY_NEW_VOTER,
+	                [FAILOVER_SHARD] = RECOVERY_NEW_VOTER},
 	.help = "How a standby is promoted.",
 	CHOICES(
 		{"auto", FAILOVER_AUTO, "Automatically, if writes would otherwise stop."},
@@ -71,6 +73,7 @@ KEY(FENCING, "fencing", BEHAVIOR_WORD, MEMBER(fencing), .preset = "quorum", .is_
 		 "A split brain only happens if an operator forces a promotion."}))
 
 KEY(UNCLEAN, "unclean", BEHAVIOR_WORD, MEMBER(unclean), .preset = "manual", .is_reserved = true,
+	.may_recover = {[UNCLEAN_AUTO] = RECOVERY_ELECTION, [UNCLEAN_FAILURE] = RECOVERY_ELECTION},
 	.help = "Unclean leader election: whether a lagging replica takes over when no in-sync "
 	        "replica can.",
 	CHOICES(
@@ -82,6 +85,9 @@ KEY(UNCLEAN, "unclean", BEHAVIOR_WORD, MEMBER(unclean), .preset = "manual", .is_
 
 KEY(ELECTORATE, "electorate", BEHAVIOR_WORD, MEMBER(electorate), .preset = "configured",
 	.is_reserved = true,
+	.may_recover = {[ELECTORATE_LIVE] = RECOVERY_MEMBERSHIP,
+	                [ELECTORATE_SETTLED] = RECOVERY_MEMBERSHIP,
+	                [ELECTORATE_LEAVING] = RECOVERY_MEMBERSHIP},
 	.help = "Which members count when a quorum is computed. All values but the first mean "
 	        "dynamic membership.",
 	CHOICES(

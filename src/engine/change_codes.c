@@ -2,8 +2,8 @@
  * change_codes - gives equivalent changes of a large shard the same number: see engine_p.h
  *
  * The replicas of a shard are the leaves of a tree, whose inner nodes are the domains that its
- * quorums or its limits for copies count. Two replicas are of one *kind* if the state of the shard
- * says the same about them. Two domains have the same *shape* if they contain the same kinds and
+ * quorums or its limits for copies count. verdict/replica_kinds.c says which replicas are of one
+ * *kind*. Two domains have the same *shape* if they contain the same kinds and
  * shapes. A code is a hash of the subtree that leads to the changed replicas, with kinds and shapes
  * in place of names:
  *
@@ -16,6 +16,7 @@
 
 #include "engine/engine_p.h"
 #include "engine/verdict/copies_p.h"
+#include "engine/verdict/replica_kinds_p.h"
 
 /* The domains of one level of the quorums. */
 struct level_shapes {
@@ -70,33 +71,12 @@ static size_t merge_nodes(const uint16_t *domains, uint16_t *node_of, struct tre
 
 /* ---- kinds and shapes ---- */
 
-/* Returns whether the order of the replicas or their history can decide more than who leads. */
-static bool are_all_distinct(const struct shard_state *c)
-{
-	const struct shard_class *k = c->class;
-
-	if (k->nnesting || k->has_own_shards || c->partition || c->nother_sides || c->npending)
-		return true;
-	for (uint16_t i = 0; i < k->n; i++)
-		if (k->roles[i] == ROLE_STANDBY || member_role(c->config.members[i]) == ROLE_STANDBY)
-			return true;
-	return false;
-}
-
-/* The first arbiter breaks ties. */
-static bool is_unique(const struct shard_state *c, uint16_t replica)
-{
-	return replica == c->config.leader || c->class->roles[replica] == ROLE_ARBITER;
-}
-
 static uint64_t kind_of_replica(const struct shard_state *c, uint16_t i)
 {
-	const uint64_t name = is_unique(c, i) ? i : NO_PEER;
-	const uint64_t copies = c->placements ? c->placements->kind_of[i] : 0;
-	uint64_t kind = name << 32 | copies << 24 | (uint64_t)c->class->roles[i] << 16 |
-	                (uint64_t)c->config.members[i] << 8 | c->faults[i];
+	uint64_t kind = replica_kind(c, i, SAME_FUTURE);
 
-	kind = hash_both(kind, hash_pair(c->unready ? c->unready[i] : 0, c->notes ? c->notes[i] : 0));
+	if (c->placements)
+		kind = hash_both(kind, c->placements->kind_of[i]);
 	for (uint8_t level = 0; level < c->class->nquorum_levels; level++)
 		kind = hash_both(kind, domains_of_level(c->class, level)[i] == NO_LOCAL_DOMAIN);
 	return kind;
@@ -162,7 +142,7 @@ static struct shard_symmetry *find_symmetry(struct engine *e, const struct shard
 	struct shard_symmetry *s =
 		arena_alloc(&e->arena, sizeof(*s) + k->nquorum_levels * sizeof(*s->levels));
 
-	if (are_all_distinct(c))
+	if (c->partition || order_matters(c, SAME_FUTURE))
 		return s;
 	s->kind_of = arena_alloc(&e->arena, k->n * sizeof(*s->kind_of));
 	for (uint16_t i = 0; i < k->n; i++)

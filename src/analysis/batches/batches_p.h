@@ -145,11 +145,6 @@ struct shard_cursor {
 
 /* ---- level_places.c ---- */
 
-/*
- * Returns whether a drain may promote standbys, which then stay voters. After a forced recovery,
- * the initial state may have standbys that are voters in the file.
- */
-bool may_promote_standby(const struct analysis *a, const struct placement_class *f);
 void list_level_places(struct batch_planner *p);
 /* Sets `leaders`. Needs `traits` and `containing`. */
 void count_leaders(struct batch_planner *p);

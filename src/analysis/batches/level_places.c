@@ -2,21 +2,6 @@
 #include "analysis/analysis_p.h"
 #include "analysis/batches/batches_p.h"
 
-bool may_promote_standby(const struct analysis *a, const struct placement_class *f)
-{
-	enum failover failover = a->model->services[f->service].sem.failover;
-	CLEANUP(free_pointer) struct replica_why *replicas = xcalloc(f->n, sizeof(*replicas));
-	struct shard_why why = {.replicas = replicas};
-	bool standbys = false;
-
-	if (a->start)
-		evaluate_why(a->engine, f->first_shard, f->start, &why);
-	for (uint16_t i = 0; i < f->n && !standbys; i++)
-		standbys = f->roles[i] == ROLE_STANDBY || (a->start && replicas[i].role == ROLE_STANDBY);
-	return standbys && (failover == FAILOVER_AUTO || failover == FAILOVER_QUORUM ||
-	                    failover == FAILOVER_SHARD);
-}
-
 void list_level_places(struct batch_planner *p)
 {
 	const struct model *m = p->m;

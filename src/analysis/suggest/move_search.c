@@ -361,7 +361,7 @@ static void mark_staying(struct move_search *s, uint16_t replica)
  */
 static bool has_equivalent_before(const struct move_search *s, uint16_t replica)
 {
-	const uint32_t *kinds = s->q->checkers->full->replica_kinds;
+	const uint16_t *kinds = s->q->checkers->full->replica_kinds;
 
 	for (uint16_t i = 0; i < replica; i++)
 		if (s->at[i] == s->at[replica] && kinds[i] == kinds[replica])

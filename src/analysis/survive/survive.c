@@ -66,25 +66,27 @@ struct set_search {
 static void sort_equivalent_replicas(struct set_search *s)
 {
 	const struct placement_class *f = s->f;
-	struct symmetry *st = arena_alloc(&s->arena, symmetry_size(f));
-	bool named[MAX_LEVELS + 1], *sorted = arena_alloc(&s->arena, f->n + 1u);
+	bool named[MAX_LEVELS + 1];
+	uint16_t kinds[f->n];
 	uint16_t n = 0;
 
 	service_levels(&s->a->model->services[f->service], named);
 	for (unsigned level = 1; level <= MAX_LEVELS; level++)
 		if (named[level])
 			return;
-	symmetry_find(st, s->a, f);
-	for (uint16_t i = 0; i < f->n && !st->all_unique; i++) {
-		uint16_t first = n;
+	if (!find_replica_kinds(s->a->engine, f->first_shard, f->start, kinds))
+		return;
+	for (uint16_t kind = 0; kind < f->n; kind++) {
+		const uint16_t first = n;
 
-		for (uint16_t k = i; k < f->n && (k > i || !sorted[i]); k++)
-			if (k == i || (!sorted[k] && !replica_is_unique(st, i) && !replica_is_unique(st, k) &&
-			               replicas_alike(st, i, k))) {
-				s->order[n++] = k;
-				s->first_alike[k] = first;
-				sorted[k] = true;
-			}
+		if (kinds[kind] != kind)
+			continue;
+		for (uint16_t replica = kind; replica < f->n; replica++) {
+			if (kinds[replica] != kind)
+				continue;
+			s->order[n++] = replica;
+			s->first_alike[replica] = first;
+		}
 	}
 }
 
@@ -574,12 +576,12 @@ static bool record_broken_targets(struct set_search *s, const struct outcome *o)
 static void drop_unbreakable(struct analysis *a, const struct placement_class *f, uint8_t level,
                              struct tolerance_search *search)
 {
-	bool fallback = a->model->services[f->service].sem.has_fallback, standby = false;
+	const bool fallback = may_recover(a->engine, f->start, RECOVERY_FALLBACK);
+	const bool standby = may_recover(a->engine, f->start, RECOVERY_STANDBY);
 	uint8_t lost[f->n];
 
 	memset(lost, 0, sizeof(lost));
 	for (uint16_t i = 0; i < f->n; i++) {
-		standby |= f->roles[i] == ROLE_STANDBY;
 		if (first_in_domain(f, level, i) != IN_NO_DOMAIN || placement_class_closing(f, level, i))
 			lost[i] = GONE_DOWN | GONE_LOST;
 	}

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "engine/trouble.h"
-#include "engine/verdict/step_p.h"
+#include "engine/verdict/replica_kinds_p.h"
 
 /*
  * Returns whether the failure of a replica has the same effect as that of an earlier one. Only
@@ -21,33 +21,18 @@ static bool is_like_previous(const struct shard_state *c, const uint8_t *live_fa
 		if (k->local_domains[(size_t)level * k->n + i] !=
 		    k->local_domains[(size_t)level * k->n + before])
 			return false;
-	return k->roles[i] == k->roles[before] && c->faults[i] == c->faults[before] &&
-	       live_faults[i] == live_faults[before] &&
-	       c->config.members[i] == c->config.members[before] &&
-	       (!c->unready || c->unready[i] == c->unready[before]) &&
-	       (!c->notes || c->notes[i] == c->notes[before]);
+	return live_faults[i] == live_faults[before] &&
+	       replica_traits(c, i) == replica_traits(c, before);
 }
 
 #define FEW_REPLICAS 8u /* up to here, a trial for each is as fast as a table */
 
-/* Returns whether only the first replica of each kind can be chosen for something. */
-static bool has_simple_order(const struct shard_state *c)
-{
-	if (c->class->nnesting || c->class->has_own_shards || c->npending || c->nother_sides)
-		return false;
-	for (uint16_t i = 0; i < c->class->n; i++)
-		if (member_role(c->config.members[i]) == ROLE_STANDBY)
-			return false;
-	return true;
-}
-
 static uint64_t hash_kind(const struct shard_state *c, uint16_t i)
 {
 	const struct shard_class *k = c->class;
-	const uint16_t traits[] = {
-		k->roles[i], c->faults[i], c->config.members[i], c->unready ? c->unready[i] : 0,
-		c->notes ? c->notes[i] : 0, c->partition ? c->partition->part_of[i] : 0,
-		i == c->config.leader, i == c->config.viewpoint};
+	const uint64_t traits[] = {
+		replica_kind(c, i, SAME_FUTURE), c->partition ? c->partition->part_of[i] : 0,
+		i == c->config.viewpoint};
 	uint64_t hash = hash_bytes(traits, sizeof(traits));
 
 	for (uint8_t level = 0; level < k->nquorum_levels; level++)
@@ -101,7 +86,7 @@ enum spare step_spare(struct eval *trial, const struct shard_state *c,
 	uint16_t last_up = NO_PEER;
 	enum spare spare = SPARE_FOR_ALL;
 	struct step_input failure = {.faults = then, .limits = limits, .partition = c->partition};
-	const bool counts_kinds = c->class->n > FEW_REPLICAS && has_simple_order(c);
+	const bool counts_kinds = c->class->n > FEW_REPLICAS && !order_matters(c, SAME_FUTURE);
 	CLEANUP(table_release) struct table tried = {0};
 
 	memcpy(then, c->faults, c->class->n);
