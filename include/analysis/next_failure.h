@@ -5,9 +5,9 @@
 #include "engine/state.h"
 
 struct next_failure {
-	/* The worst of these domains by lost data, then stopped shards, recent writes and pauses. */
+	/* The worst of these domains in the order BY_NEXT_FAILURE. */
 	place_id worst; /* NO_PLACE: no single failure breaks a shard */
-	struct impact impact;
+	struct forecast_total total;
 	/* For each target, the domain that breaks the most shards. No shards: none does. */
 	struct next_broken { place_id domain; uint64_t shards; } of[TARGETS];
 };

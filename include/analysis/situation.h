@@ -41,6 +41,8 @@ struct situation {
 /* `why` is the result of explain_shard for a shard of the state. */
 struct situation situation_of(const struct state *s, const struct shard_why *why);
 struct situation situation_of_shard(const struct state *s, uint32_t shard);
+/* Returns a key that shards of the service `sv` only share if their situations are equal. */
+uint64_t situation_key(const struct state *s, const struct service *sv, uint32_t shard);
 /* With a replication factor, replica `i` is a machine, which only is up, cut off or down. */
 enum replica_state replica_state_of(const struct state *s, const struct shard_why *why,
                                     const struct situation *now, uint32_t i);

@@ -53,6 +53,12 @@ static inline bool is_problem(enum condition c)
 	return c > CONDITION_NO_SPARE;
 }
 
+/* Returns whether it fails requests or endangers data, and doesn't only delay them. */
+static inline bool does_damage(enum condition c)
+{
+	return c > CONDITION_OVERLOADED;
+}
+
 static inline bool is_outage(enum condition c)
 {
 	return c >= CONDITION_WAITS;

@@ -12,7 +12,7 @@
 #define ENGINE_STATE_H
 
 #include "base/strbuf.h"
-#include "engine/condition.h"
+#include "engine/forecast_total.h"
 #include "model/model.h"
 
 struct engine;
@@ -331,65 +331,31 @@ void shard_why_release(struct shard_why *why);
 
 /* ---- forecasts ---- */
 
-/*
- * What the failure of a place would newly break, as numbers of shards. Includes shards of services
- * that depend on the failed ones.
- */
-struct impact {
-	/* shards with a replica in the place, or in a domain above that would lose its last child */
-	uint32_t shards;
-	uint8_t worst_status;        /* of these shards, now */
-	uint8_t worst_data;
-	uint32_t status[STATUSES], verdict[DATA_VERDICTS]; /* these shards by current outcome */
-	/* shards that would stop accepting writes, stop being readable, have data at risk */
-	uint32_t writes, reads, data;
-	/* shards that would lose all of their data */
-	uint32_t lost;
-	/* shards that would lose recent writes, or get a split brain */
-	uint32_t newest;
-	uint32_t split;               /* shards that would get a split brain */
-	uint32_t stops; /* shards that would stop accepting writes, stop being readable, or both */
-	/* of those that stop and aren't in `lost`: the ones that stay readable, and the others */
-	uint32_t read_only, down;
-	/* of those that stop, the ones without a replica in the place */
-	uint32_t writes_by_needs, reads_by_needs;
-	/* shards that would get a worse status, by new status; without those that lose all data */
-	uint32_t worse[STATUSES];
-	/* the longest RPO of the shards in `newest`; DURATION_NONE if unbounded */
-	duration rpo;
-	/*
-	 * Shards that stop accepting writes and recover by themselves, but take longer than the `rto`
-	 * of their service, or at least 10 s without one. Some only pause with a dependency. `pause` is
-	 * the longest duration (DURATION_NONE if unknown), and longest_pause_of the first shard that
-	 * has it.
-	 */
-	uint32_t pauses, longest_pause_of;
-	duration pause;
-	uint32_t partial;             /* shards that would keep running, but lose some clients */
-	/* shards that somebody would notice, by the worst of what would be new */
-	uint32_t conditions[CONDITIONS];
-	trouble_set troubles;         /* all that would be new for these shards */
-	bool known;                   /* false while the computation is unfinished */
+/* The total for one place, and how far its computation is. It starts as all zeros. */
+struct quick_forecast {
+	struct forecast_total total;
+	bool is_complete;
+	uint64_t cursor;
 };
-/* Returns the worst that the failure would do: CONDITION_RUNNING if it changes nothing. */
-enum condition condition_of_impact(const struct impact *i);
 /*
- * Computes the impact of killing or draining `p`. Visits at most `budget` shards, so call it again
- * until ret->known is set. *cursor holds the progress and starts with 0. Start again after a step.
+ * The fast way to the total for killing or draining `p`: it takes no step unless services have
+ * dependencies. Visits at most `budget` shards, so call it until it returns true. Start again after
+ * a step.
  */
-void state_impact(const struct state *s, place_id p, enum mark mark, struct impact *ret,
-                     uint64_t *cursor, uint32_t budget);
+bool forecast_place(const struct state *s, place_id p, enum mark mark, uint32_t budget,
+                    struct quick_forecast *forecast);
+/* The same in one call. */
+struct forecast_total total_if_marked(const struct state *s, place_id p, enum mark mark);
 
 /* What the last step or redo changed: what it broke, and what it repaired. */
 struct step_delta {
-	struct impact took;  /* except current outcomes and the effects of dependencies */
+	struct forecast_total harm;
 	uint32_t resumed;    /* shards that accept writes again */
 	uint32_t back;       /* shards that accept writes again, are readable again, or both */
 	uint32_t found;      /* shards whose lost data is available again */
 	uint32_t leaders;    /* shards with a new leader */
 	uint32_t rejoined;   /* shards whose split brain ended */
-	uint32_t at_risk;    /* shards with the new status at-risk */
-	/* the longest time without writes of the shards in took.writes and took.pauses */
+	/* the longest time without writes of the shards whose writes stop or pause */
 	struct pause pause;
 };
 void state_last_delta(const struct state *s, struct step_delta *ret);

@@ -9,4 +9,9 @@ uint32_t count_shown_shards(const struct model *m);
 /* Lists them for the caller to free: each service of the file, followed by its quorums. */
 uint32_t *list_shown_services(const struct model *m);
 
+/* A replica that is a whole zone or region is more than one machine. */
+bool is_on_one_machine(const struct model *m, uint32_t shard);
+/* Returns whether a service is such a shard. The grid can show all of these in one line. */
+bool has_one_replica(const struct model *m, uint32_t service);
+
 #endif

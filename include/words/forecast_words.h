@@ -5,8 +5,7 @@
 #ifndef WORDS_FORECAST_WORDS_H
 #define WORDS_FORECAST_WORDS_H
 
-#include "analysis/failure_rank.h"
-#include "analysis/service_condition.h"
+#include "analysis/forecast.h"
 #include "words/vocabulary.h"
 
 /* What all views say about a failure that nobody would notice. */
@@ -21,13 +20,13 @@
  * nothing if everything there is down already.
  */
 enum { LABEL_FORMS = 3 };
-void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct impact *i,
+void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
                           int form);
 /* Adds the longest label that fits, or else the shortest one. */
-void sb_add_failure_label_within(struct strbuf *sb, const struct model *m, const struct impact *i,
+void sb_add_failure_label_within(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
                                  int cells);
 /* Adds "8 shards stop, 1 may lose 1 s, 3 pause 30 s", or NO_OUTAGE. */
-void sb_add_hurt_shards(struct strbuf *sb, const struct model *m, const struct impact *i,
+void sb_add_hurt_shards(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
                         int cells);
 
 /* ---- a service ---- */
@@ -39,14 +38,14 @@ void sb_add_service_word(struct strbuf *sb, const struct model *m,
 void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
                            const struct service_condition *c, enum mood mood, int cells);
 /* Adds both as a forecast, or NO_CHANGE, or "runs again". */
-void sb_add_service_forecast(struct strbuf *sb, const struct model *m, uint32_t service,
-                             const struct service_forecast *f, int cells);
+void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
+                             const struct service_change *change, int cells);
 
 /*
- * Adds the count in the headline of `can`, for the services whose trend isn't the same: "2 services
- * would stop". Returns their worst condition. `all`: [nservices]
+ * Adds the count of a headline for what is new: "2 services would stop". Returns the worst new
+ * problem, or else adds nothing and returns CONDITION_RUNNING. `all`: [nservices]
  */
-enum condition sb_add_forecast_of_all(struct strbuf *sb, const struct model *m,
-                                      const struct service_forecast *all);
+enum condition sb_add_new_problems(struct strbuf *sb, const struct model *m,
+                                   const struct service_change *all);
 
 #endif

@@ -1,4 +1,4 @@
-/* service_condition - reduces the shards of each service to one condition, now or after steps */
+/* service_condition - reduces the shards of each service to one condition */
 #include "analysis/service_condition.h"
 
 #include "analysis/latency.h"
@@ -6,6 +6,67 @@
 #include "base/table.h"
 #include "engine/evaluate.h"
 #include "engine/harm.h"
+
+/* ---- some shards ---- */
+
+struct service_condition condition_of_equal_shards(trouble_set troubles, uint32_t nshards)
+{
+	return (struct service_condition){
+		.worst = condition_of(troubles),
+		.requests = condition_of_requests(troubles),
+		.data = condition_of_data(troubles),
+		.nshards = nshards, .nworst = nshards, .nrequests = nshards, .ndata = nshards,
+		.stopped = troubles & STOP_TROUBLES ? nshards : 0,
+		.troubles = troubles,
+		.waits_for = NO_SERVICE,
+	};
+}
+
+static void keep_worst(enum condition *worst, uint32_t *nworst, enum condition c, uint32_t n)
+{
+	if (c > *worst) {
+		*worst = c;
+		*nworst = 0;
+	}
+	if (c == *worst)
+		*nworst += n;
+}
+
+void merge_condition(struct service_condition *sum, const struct service_condition *part)
+{
+	if (!(sum->troubles & TROUBLE_WAITS))
+		sum->waits_for = part->waits_for;
+	keep_worst(&sum->worst, &sum->nworst, part->worst, part->nworst);
+	keep_worst(&sum->requests, &sum->nrequests, part->requests, part->nrequests);
+	keep_worst(&sum->data, &sum->ndata, part->data, part->ndata);
+	sum->nshards += part->nshards;
+	sum->stopped += part->stopped;
+	sum->troubles |= part->troubles;
+	sum->pause = duration_max(sum->pause, part->pause);
+	sum->rpo = duration_max(sum->rpo, part->rpo);
+	sum->slower = MAX(sum->slower, part->slower);
+}
+
+struct service_condition only_requests(const struct service_condition *c)
+{
+	struct service_condition requests = *c;
+
+	requests.worst = c->requests;
+	requests.nworst = c->nrequests;
+	requests.data = CONDITION_RUNNING;
+	return requests;
+}
+
+struct service_condition only_data(const struct service_condition *c)
+{
+	struct service_condition data = *c;
+
+	data.worst = c->data;
+	data.nworst = c->ndata;
+	data.requests = CONDITION_RUNNING;
+	data.pause = 0;
+	return data;
+}
 
 /* ---- what the totals of a state don't show ---- */
 
@@ -80,14 +141,14 @@ static void add_trouble(struct service_condition *ret, enum trouble trouble, uin
 	if (c <= ret->worst)
 		return;
 	ret->worst = c;
-	ret->shards = shards;
+	ret->nworst = shards;
 }
 
-static void add_pause(struct service_condition *ret, const struct service *sv, duration pause)
+void add_service_pause(struct service_condition *ret, const struct service *sv, duration pause)
 {
 	ret->pause = duration_max(ret->pause, pause);
 	if (duration_max(pause, accepted_pause(sv)) != accepted_pause(sv))
-		add_trouble(ret, TROUBLE_PAUSE, ret->of);
+		add_trouble(ret, TROUBLE_PAUSE, ret->nshards);
 }
 
 static struct service_condition find_condition(const struct state *s, uint32_t service,
@@ -101,9 +162,9 @@ static struct service_condition find_condition(const struct state *s, uint32_t s
 	if (sum.stopped && sv->nneeds)
 		ret.waits_for = count_with_waiting(s, sv, sum.conditions);
 	ret.worst = condition_of_summary(&sum);
-	ret.shards = sum.conditions[ret.worst];
+	ret.nworst = sum.conditions[ret.worst];
 	ret.troubles = sum.troubles;
-	ret.of = sum.shards;
+	ret.nshards = sum.shards;
 	ret.stopped = sum.stopped;
 	ret.data = condition_of_data(sum.troubles);
 	ret.rpo = sum.rpo;
@@ -111,9 +172,9 @@ static struct service_condition find_condition(const struct state *s, uint32_t s
 	if (is_outage(ret.worst))
 		return ret;
 	add_trouble(&ret, TROUBLE_CUT_OFF, count_cut_off(s, sv));
-	add_trouble(&ret, TROUBLE_OVERLOAD, around->is_overloaded[service] ? ret.of : 0);
+	add_trouble(&ret, TROUBLE_OVERLOAD, around->is_overloaded[service] ? ret.nshards : 0);
 	if (around->moment == MOMENT_OF_STEP)
-		add_pause(&ret, sv, sum.rto);
+		add_service_pause(&ret, sv, sum.rto);
 	if (around->slower && around->slower[service].longer > 0) {
 		ret.slower = around->slower[service].longer;
 		add_trouble(&ret, TROUBLE_SLOW, around->slower[service].shards);
@@ -147,74 +208,4 @@ void find_service_conditions(const struct state *s, struct loads *loads, enum mo
 	for (uint32_t v = 0; v < m->nservices; v++)
 		ret[v] = find_condition(s, v, &around);
 	free_all(around.slower, around.is_overloaded);
-}
-
-/* ---- after steps ---- */
-
-/* What the steps do to a service on the way. */
-struct on_the_way { trouble_set troubles; duration pause; };
-
-static void take_step(struct state *s, const struct step *step, struct on_the_way *ret)
-{
-	const uint32_t nservices = engine_model(state_engine(s))->nservices;
-	CLEANUP(free_pointer) struct step_delta *deltas = xcalloc(nservices + 1ul, sizeof(*deltas));
-
-	state_step(s, step, NULL);
-	state_last_service_deltas(s, deltas);
-	for (uint32_t v = 0; v < nservices; v++) {
-		ret[v].troubles |= deltas[v].took.troubles;
-		ret[v].pause = duration_max(ret[v].pause, deltas[v].took.pause);
-	}
-}
-
-static enum condition_trend find_trend(const struct service_condition *now,
-                             const struct service_condition *then, trouble_set added)
-{
-	if (is_outage(now->worst) && !is_outage(then->worst))
-		return TREND_RUNS_AGAIN;
-	if (!is_problem(now->worst) || added)
-		return TREND_OTHER;
-	const bool is_same = then->worst == now->worst && then->shards == now->shards &&
-	                     then->requests == now->requests && then->data == now->data &&
-	                     then->stopped == now->stopped && then->slower == now->slower;
-
-	return is_same ? TREND_SAME : TREND_OTHER;
-}
-
-/* Writes that were missing before are no part of a forecast. */
-static void leave_out_earlier_loss(struct service_condition *then,
-                                   const struct service_condition *now, trouble_set added)
-{
-	if (then->data != now->data || added & DATA_TROUBLES || then->data >= CONDITION_DATA_OFFLINE)
-		return;
-	if (then->worst == then->data && is_problem(then->data)) {
-		then->worst = then->requests;
-		then->shards = then->of;
-	}
-	then->data = CONDITION_RUNNING;
-	then->troubles &= ~DATA_TROUBLES;
-}
-
-void forecast_services(const struct state *s, struct loads *loads, const struct step *steps,
-                       size_t n, struct service_forecast *ret)
-{
-	const struct model *m = engine_model(state_engine(s));
-	CLEANUP(free_pointer) struct service_condition *now = xcalloc(m->nservices + 1ul, sizeof(*now));
-	CLEANUP(free_pointer)
-	struct service_condition *then = xcalloc(m->nservices + 1ul, sizeof(*then));
-	CLEANUP(free_pointer) struct on_the_way *way = xcalloc(m->nservices + 1ul, sizeof(*way));
-	struct state *after = state_clone(s);
-
-	ARRAY_EACH(step, steps, n)
-		take_step(after, step, way);
-	find_service_conditions(s, loads, MOMENT_NOW, now);
-	find_service_conditions(after, loads, MOMENT_OF_STEP, then);
-	for (uint32_t v = 0; v < m->nservices; v++) {
-		if (!is_outage(then[v].worst))
-			add_pause(&then[v], &m->services[v], way[v].pause);
-		ret[v] = (struct service_forecast){then[v], find_trend(&now[v], &then[v], way[v].troubles)};
-		if (ret[v].trend == TREND_OTHER)
-			leave_out_earlier_loss(&ret[v].then, &now[v], way[v].troubles);
-	}
-	state_free(after);
 }

@@ -327,7 +327,7 @@ static inline struct pause pause_of(uint32_t service, const struct outcome *o)
 	return (struct pause){o->rto, o->wait.length ? o->wait.cause : service};
 }
 
-/* ---- impact.c ---- */
+/* ---- quick_forecast.c ---- */
 
 /* The pauses that a service gets from its dependencies: now, and if nothing had happened. */
 struct passed_pause { struct passed_pauses now, idle; };

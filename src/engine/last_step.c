@@ -4,7 +4,7 @@
 
 #include "base/mem.h"
 #include "engine/harm.h"
-#include "engine/impact_p.h"
+#include "engine/harm_p.h"
 #include "engine/state_p.h"
 
 /* ---- shards that the last step visited, and those that only pause with a dependency ---- */
@@ -68,12 +68,12 @@ static void count_visited(struct unvisited *u)
 		u->writers[state_service_of(u->then, shards[i])] += accepts_writes(u->then, shards[i]);
 }
 
-struct pause impact_add_unvisited(struct unvisited *u, uint32_t service, struct impact *ret)
+struct pause count_unvisited(struct unvisited *u, uint32_t service, struct forecast_total *ret)
 {
 	const struct service *sv = &u->then->model->services[service];
 	struct passed_pause all = passed_to(u, service);
 	struct pause passed = all.now.shared;
-	uint32_t n, g = sv->first_shard;
+	uint32_t n;
 
 	if (!is_harmful_pause(passed.length, all.idle.shared.length, accepted_pause(sv)))
 		return (struct pause){0, service};
@@ -83,10 +83,8 @@ struct pause impact_add_unvisited(struct unvisited *u, uint32_t service, struct 
 	    u->then->answer_counts[service].writes[ANSWER_PARTIAL] - u->writers[service];
 	if (!n)
 		return (struct pause){0, service};
-	while ((u->visited[g / 64] >> g % 64 & 1) || !accepts_writes(u->then, g))
-		g++;
-	impact_add_pause(ret, g, n, passed.length);
-	count_condition(TROUBLE_PAUSE, transition_outcome(u->then->engine, u->then->at[g]), n, ret);
+	forecast_total_add(ret, damages_of(TROUBLE_PAUSE, TROUBLE_PAUSE), n);
+	ret->pause = duration_max(ret->pause, passed.length);
 	return passed;
 }
 
@@ -148,11 +146,9 @@ static void count_change(const struct unvisited *u, const struct shard_change *c
 	ret->leaders += transition_class(s->engine, c->is)->sem->has_leader && was->leader != is->leader
 	                        ? c->n : 0;
 	ret->rejoined += was->split && !is->split ? c->n : 0;
-	ret->at_risk += was->status != STATUS_AT_RISK && is->status == STATUS_AT_RISK ? c->n : 0;
-	count_status(was, is, c->n, &ret->took);
 	if (!may_harm(was, is, &passed))
 		return;
-	if (count_harm(s->engine, c, &passed, false, &ret->took) & (TROUBLE_NO_WRITES | TROUBLE_PAUSE))
+	if (count_harm(s->engine, c, &passed, &ret->harm) & (TROUBLE_NO_WRITES | TROUBLE_PAUSE))
 		ret->pause = longer_pause(ret->pause, pause_of(service, state_outcome(s, c->shard)));
 }
 
@@ -192,7 +188,7 @@ static void add_shard_outages(const struct state *s, const struct step_record *r
 			continue;
 		if (!before)
 			before = transitions_before(s, r);
-		impact_add_shard_outage(s, v, before, &ret[by_service ? v : 0].took);
+		count_shard_outage(s, v, before, &ret[by_service ? v : 0].harm);
 	}
 }
 
@@ -214,7 +210,7 @@ static void add_changes(const struct state *s, bool by_service, struct step_delt
 	for (uint32_t v = 0; u.now && v < s->model->nservices; v++) {
 		struct step_delta *d = &ret[by_service ? v : 0];
 
-		d->pause = longer_pause(d->pause, impact_add_unvisited(&u, v, &d->took));
+		d->pause = longer_pause(d->pause, count_unvisited(&u, v, &d->harm));
 	}
 	add_shard_outages(s, r, by_service, ret);
 	free_all(u.visited, u.writers, changes.at, idle);
@@ -222,13 +218,13 @@ static void add_changes(const struct state *s, bool by_service, struct step_delt
 
 void state_last_delta(const struct state *s, struct step_delta *ret)
 {
-	*ret = (struct step_delta){.took.known = true};
+	*ret = (struct step_delta){.resumed = 0};
 	add_changes(s, false, ret);
 }
 
 void state_last_service_deltas(const struct state *s, struct step_delta *ret)
 {
 	for (uint32_t v = 0; v < s->model->nservices; v++)
-		ret[v] = (struct step_delta){.took.known = true};
+		ret[v] = (struct step_delta){.resumed = 0};
 	add_changes(s, true, ret);
 }

@@ -4,7 +4,7 @@
  * Transitions only know a shard's own replicas, so this is applied to their outcomes on demand,
  * like the losses in storage_loss.c. The shards go on with their failovers, as real ones do.
  */
-#include "engine/impact_p.h"
+#include "engine/harm_p.h"
 
 static bool is_out(const struct outcome *o)
 {
@@ -92,26 +92,25 @@ bool stalls_all_pools(const struct state *s, uint32_t service)
 
 /* ---- counts for forecasts and for the last step ---- */
 
-static void add_stopped_shard(const struct outcome *was, const struct outcome *alone,
-                              const struct outcome *is, struct impact *ret)
+static damage_set stops_between(const struct outcome *was, const struct outcome *is)
 {
-	const bool loses_writes = is_yes_or_partial(was->writes) && is_yes_or_partial(alone->writes);
-	const bool loses_reads = are_reads_worse(was, is) && !are_reads_worse(was, alone);
-	const bool stops_alone =
-		(is_yes_or_partial(was->writes) && !loses_writes) || are_reads_worse(was, alone);
-
-	ret->writes += loses_writes;
-	ret->reads += loses_reads;
-	if (stops_alone || !(loses_writes || loses_reads))
-		return;
-	count_condition(troubles_of(is) & STOP_TROUBLES, is, 1, ret);
-	ret->stops++;
-	ret->read_only += is_yes_or_partial(is->reads);
-	ret->down += !is_yes_or_partial(is->reads);
+	return damages_of(troubles_between(was, was, is, 0) & STOP_TROUBLES, troubles_of(is));
 }
 
-void impact_add_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
-                             struct impact *ret)
+/* What the shard would suffer `alone` has been counted already. */
+static void add_stopped_shard(const struct outcome *was, const struct outcome *alone,
+                              const struct outcome *is, struct forecast_total *ret)
+{
+	const damage_set counted = stops_between(was, alone);
+	damage_set further = stops_between(was, is) & ~counted;
+
+	if (counted & 1u << DAMAGE_STALE_READS)
+		further &= ~(1u << DAMAGE_NO_READS);
+	forecast_total_add(ret, further, 1);
+}
+
+void count_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
+                             struct forecast_total *ret)
 {
 	const struct service *sv = &s->model->services[service];
 	const struct stopping_shard by = find_stopping_shard(s, service);

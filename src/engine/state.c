@@ -204,18 +204,18 @@ const uint32_t *state_followed(const struct state *s, size_t *ret_n)
 
 /* ---- release ---- */
 
-void impact_job_end(struct impact_job *job)
+void forecast_job_end(struct forecast_job *job)
 {
 	state_free(job->shadow);
-	*job = (struct impact_job){0};
+	*job = (struct forecast_job){0};
 }
 
-static void impact_jobs_free(struct impact_jobs *jobs)
+static void forecast_jobs_free(struct forecast_jobs *jobs)
 {
 	if (!jobs)
 		return;
-	for (size_t i = 0; i < IMPACT_JOBS; i++)
-		impact_job_end(&jobs->at[i]);
+	for (size_t i = 0; i < FORECAST_JOBS; i++)
+		forecast_job_end(&jobs->at[i]);
 	state_free(jobs->spare);
 	free(jobs);
 }
@@ -226,13 +226,13 @@ void state_changed(struct state *s)
 	pause_cache_free(s->pause_cache);
 	rto_cache_free(s->rto_cache);
 	assumed_needs_free(s->assumed_needs);
-	impact_jobs_free(s->impact_jobs);
+	forecast_jobs_free(s->forecast_jobs);
 	free(s->used);
 	free(s->summaries);
 	s->pause_cache = NULL;
 	s->rto_cache = NULL;
 	s->assumed_needs = NULL;
-	s->impact_jobs = NULL;
+	s->forecast_jobs = NULL;
 	s->used = NULL;
 	s->summaries = NULL;
 	s->has_touched = s->has_affected = false;

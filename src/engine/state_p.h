@@ -175,7 +175,7 @@ struct state {
 	struct pause_cache *pause_cache;
 	struct rto_cache *rto_cache;
 	struct assumed_needs *assumed_needs;
-	struct impact_jobs *impact_jobs;
+	struct forecast_jobs *forecast_jobs;
 	double *used;                /* [ndomains] bytes on each machine: see repair/used_bytes.c */
 	struct summary *summaries;   /* of each service, then the total */
 	VEC(uint32_t) touched;       /* shards that the last step visited */
@@ -312,8 +312,8 @@ void stop_with_shard(struct outcome *o, struct stopping_shard by);
  * Adds the shards of a service that have stopped in `s` only because another one has. `before` has
  * the transitions of all shards before the step.
  */
-void impact_add_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
-                             struct impact *ret);
+void count_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
+                             struct forecast_total *ret);
 /* Returns the same as find_stopping_shard(), from a cache. It is in need_rto.c. */
 struct stopping_shard state_stopping_shard(const struct state *s, uint32_t service);
 
@@ -485,10 +485,10 @@ struct outcome *find_storage_losses(const struct state *s);
 /* Makes the fields about data at least as bad as those of `storage`. */
 void add_storage_loss(struct outcome *o, const struct outcome *storage);
 
-/* ---- impact.c ---- */
+/* ---- quick_forecast.c ---- */
 
-/* An unfinished computation of a place's impact. */
-struct impact_job {
+/* An unfinished computation of a place's forecast. */
+struct forecast_job {
 	uint64_t serial, used;
 	struct state *shadow;     /* state for the trial step; NULL before it */
 	bool counted, taken;      /* the shards in the place are counted; the trial step is complete */
@@ -500,13 +500,13 @@ struct impact_job {
  * Maximum number of simultaneous jobs. A new one replaces the least recently used job, which has to
  * start again.
  */
-#define IMPACT_JOBS 8
-struct impact_jobs {
-	struct impact_job at[IMPACT_JOBS];
+#define FORECAST_JOBS 8
+struct forecast_jobs {
+	struct forecast_job at[FORECAST_JOBS];
 	uint64_t serials, uses;
 	struct state *spare;      /* an unused copy of the state, or NULL */
 };
-void impact_job_end(struct impact_job *job); /* in state.c */
+void forecast_job_end(struct forecast_job *job); /* in state.c */
 
 /* ---- a step in progress ---- */
 

@@ -2,7 +2,7 @@
 #include "engine/trouble.h"
 
 #include "base/mem.h"
-#include "engine/impact_p.h"
+#include "engine/harm_p.h"
 
 /* ---- clients ---- */
 
@@ -115,6 +115,9 @@ trouble_set troubles_between(const struct outcome *was, const struct outcome *id
 		found |= troubles_of_reserves(is);
 	if (!was->split)
 		found |= troubles_of_split(is);
+	/* the writes of one side of a split are lost permanently, which they were not while both ran */
+	if (was->split && is->final_data > idle->final_data)
+		found |= TROUBLE_WRITES_LOST;
 	if (keeps_writing && is_harmful_pause(is->rto, idle->rto, accepted))
 		found |= TROUBLE_PAUSE;
 	return found;

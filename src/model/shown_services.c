@@ -36,3 +36,16 @@ uint32_t *list_shown_services(const struct model *m)
 			all[next[owner_of_service(m, v)]++] = v;
 	return all;
 }
+
+bool is_on_one_machine(const struct model *m, uint32_t shard)
+{
+	return shard_size(m, shard) == 1 && !has_children(m, shard_places(m, shard)[0]) &&
+	       !m->services[model_service_of(m, shard)].regional;
+}
+
+bool has_one_replica(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	return sv->nshards == 1 && is_on_one_machine(m, sv->first_shard);
+}

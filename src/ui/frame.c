@@ -116,13 +116,13 @@ int ui_commands_y(const struct ui *ui)
 
 void ui_prepare_frame(struct ui *ui)
 {
-	impacts_update(ui);
+	present_update(ui);
 	if (ui_shows_grid(ui))
 		replicas_update(ui);
 	sentences_update(ui);
 	layout_make(&ui->layout, ui, ui->focus);
 	if (ui_shows_grid(ui))
-		outlook_set_step(ui, prompt_text(ui, PROMPT_ACTION));
+		selected_step_set(ui, prompt_text(ui, PROMPT_ACTION));
 	for (int i = 0; i < PANELS; i++)
 		if (layout_has(&ui->layout, (enum view_id)i))
 			ui->views[ui_in_panel(ui, (enum view_id)i)]->prepare(
@@ -130,7 +130,7 @@ void ui_prepare_frame(struct ui *ui)
 	if (ui->open != VIEW_NONE)
 		ui->views[ui->open]->prepare(ui, frame_open_inside(ui));
 	scroll_prepare(ui);
-	outlook_set_step(ui, prompt_text(ui, PROMPT_ACTION)); /* the selection may have moved */
+	selected_step_set(ui, prompt_text(ui, PROMPT_ACTION)); /* the selection may have moved */
 	if (ui_shows_grid(ui))
 		replicas_write_pane(ui);
 	if (ui->layout.worst.h && ui->open != VIEW_RANKING)

@@ -85,7 +85,7 @@ static bool can_do_something(const struct ui *ui, const char *command)
 	if (!strcmp(command, "toggle-cut")) /* otherwise this key is only in the help */
 		return is_selection_isolated(ui);
 	if (!strcmp(command, "toggle-slow")) /* before the first slow domain, it is only in the help */
-		return has_target && ui->impacts.slower;
+		return has_target && ui->present.slower;
 	if (!strcmp(command, "back")) /* a touch screen has a button for it in all views */
 		return !ui->touch && (grid_is_zoomed(ui) || ui->lower_half != HALF_AS_FITS);
 	if (!strcmp(command, "rank-by"))

@@ -14,7 +14,12 @@ struct row {
 
 static bool knows_forecasts(const struct ui *ui)
 {
-	return ui->outlook.known && outlook_has_step(ui) && !ui->forecasts_hidden;
+	return known_changes(ui, IF_STEP_IS_TAKEN) && !ui->forecasts_hidden;
+}
+
+static const struct service_change *change_of_service(const struct ui *ui, uint32_t service)
+{
+	return &known_changes(ui, IF_STEP_IS_TAKEN)[service];
 }
 
 /* ---- headings ---- */
@@ -23,7 +28,7 @@ static bool knows_forecasts(const struct ui *ui)
 static void put_condition_of_forecast(const struct ui *ui, struct pen *p, const char *one,
                                       const char *many)
 {
-	const struct step_outlook *o = &ui->outlook;
+	const struct selected_step *o = &ui->step;
 
 	pen_put(p, INK_FAINT, "If ");
 	if (o->actions.len != 1) {
@@ -38,10 +43,10 @@ static void put_condition_of_forecast(const struct ui *ui, struct pen *p, const 
 
 static void put_forecast_heading(const struct ui *ui, struct pen *p)
 {
-	const struct step_outlook *o = &ui->outlook;
+	const struct selected_step *o = &ui->step;
 
 	if (o->typed)
-		pen_put(p, INK_FOCUS, outlook_has_step(ui) ? "If you press Enter" : "");
+		pen_put(p, INK_FOCUS, has_selected_step(ui) ? "If you press Enter" : "");
 	else if (o->heals)
 		put_condition_of_forecast(ui, p, " comes back", " come back");
 	else if (o->actions.len && anything_is_down(ui))
@@ -69,11 +74,11 @@ static struct columns_of_table find_columns(const struct ui *ui, const struct ro
 		c.now = larger(c.now, text_cells(service_name(ui, row->service)) + 2);
 	c.now = least(c.now, ui->w / 3);
 	ARRAY_EACH(row, rows, n) {
-		const struct service_condition *now = &impacts_conditions(ui)[row->service];
+		const struct service_condition *now = &present_conditions(ui)[row->service];
 		CLEANUP(sb_release) struct strbuf then = {0};
 
 		if (knows_forecasts(ui))
-			sb_add_service_forecast(&then, ui->m, row->service, &ui->outlook.then[row->service],
+			sb_add_service_change(&then, ui->m, row->service, change_of_service(ui, row->service),
 			                        ui->w / 3);
 		widest = larger(widest, cells_of_service_condition(ui, row->service, now,
 		                                                   ui->w - c.now - USUAL_FORECAST_W - 2));
@@ -86,12 +91,13 @@ static struct columns_of_table find_columns(const struct ui *ui, const struct ro
 
 static bool has_drain_column(const struct ui *ui)
 {
-	return ui->w >= TWO_OUTLOOKS_W && ui->outlook.if_drained && outlook_has_step(ui);
+	return ui->w >= TWO_FORECASTS_W && selects_failure(ui) && has_selected_step(ui);
 }
 
 static void put_service_row(const struct ui *ui, struct grid *g, struct rect r, uint32_t service,
                             const struct columns_of_table *c)
 {
+	const struct service_change *if_drained = known_changes(ui, IF_SELECTION_IS_DRAINED);
 	const int end = has_drain_column(ui) ? c->drained - 2 : r.w;
 	struct pen now = pen_at(g, r.x + c->now, r.y, c->then - c->now - 2);
 	struct pen then = pen_at(g, r.x + c->then, r.y + r.h - 1, end - c->then);
@@ -99,17 +105,27 @@ static void put_service_row(const struct ui *ui, struct grid *g, struct rect r, 
 
 	put_listed_service(ui, pen_at(g, r.x, r.y, c->now ? c->now - 2 : r.w), service);
 	if (c->now)
-		put_service_condition(ui, &now, service, &impacts_conditions(ui)[service]);
-	if (!outlook_has_step(ui))
+		put_service_condition(ui, &now, service, &present_conditions(ui)[service]);
+	if (!has_selected_step(ui))
 		return;
 	if (ui->forecasts_hidden)
 		pen_put(&then, INK_FAINT, "you say first");
 	else if (knows_forecasts(ui))
-		put_service_forecast(ui, &then, service, &ui->outlook.then[service]);
-	else if (!outlook_is_large(ui))
+		put_service_change(ui, &then, service, change_of_service(ui, service));
+	else if (ui->forecasts.why_not)
+		pen_putf(&then, INK_FAINT, "no forecast, %s", ui->forecasts.why_not);
+	else
 		pen_put(&then, INK_FAINT, glyph(g->ascii, GLYPH_PENDING));
-	if (knows_forecasts(ui) && has_drain_column(ui))
-		put_service_forecast(ui, &drained, service, &ui->outlook.if_drained[service]);
+	if (knows_forecasts(ui) && has_drain_column(ui) && if_drained)
+		put_service_change(ui, &drained, service, &if_drained[service]);
+}
+
+static bool keeps_problem(const struct ui *ui, const struct service_change *changes)
+{
+	ARRAY_EACH(change, changes, ui->m->nservices)
+		if (is_problem(news_of_change(change).worst))
+			return true;
+	return false;
 }
 
 /* Draws "If zone-a is shut down instead: 2 services would stop", in one row or in two. */
@@ -117,25 +133,28 @@ static void put_drain_row(const struct ui *ui, struct grid *g, struct rect r)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	struct pen p = pen_at(g, r.x, r.y, r.w);
+	const struct service_change *if_drained = known_changes(ui, IF_SELECTION_IS_DRAINED);
 
-	if (!ui->m->nservices || !knows_forecasts(ui) || !ui->outlook.if_drained)
+	if (!ui->m->nservices || !knows_forecasts(ui) || !if_drained)
 		return;
-	const enum condition worst = sb_add_forecast_of_all(&text, ui->m, ui->outlook.if_drained);
+	const enum condition worst = sb_add_new_problems(&text, ui->m, if_drained);
 
+	if (!is_problem(worst))
+		sb_add(&text, keeps_problem(ui, if_drained) ? "nothing more stops" : NO_OUTAGE);
 	put_condition_of_forecast(ui, &p, " is shut down instead: ", " are shut down instead: ");
 	if (r.h > 1)
 		p = pen_at(g, r.x, r.y + 1, r.w);
-	pen_put(&p, is_problem(worst) ? ink_of_forecast(worst) : INK_PLAIN, sb_text(&text));
+	pen_put(&p, is_problem(worst) ? style_of_forecast(worst) : INK_PLAIN, sb_text(&text));
 }
 
 /* ---- the order of rows ---- */
 
 static enum condition worst_problem(const struct ui *ui, uint32_t service)
 {
-	enum condition c = impacts_conditions(ui)[service].worst;
+	enum condition c = present_conditions(ui)[service].worst;
 
 	if (knows_forecasts(ui))
-		c = worse_condition(c, ui->outlook.then[service].then.worst);
+		c = worse_condition(c, condition_of_change(change_of_service(ui, service)));
 	return is_problem(c) ? c : CONDITION_RUNNING;
 }
 
@@ -201,14 +220,6 @@ void service_table_draw(const struct ui *ui, struct grid *g, struct rect r)
 	int below = 1 + (int)shown * row_h;
 	if (shown < n && below < end)
 		put_hidden_services(ui, pen_at(g, r.x, r.y + below, r.w), &rows[shown], n - shown);
-	const struct impact *all = ui_place(ui) == NO_PLACE ? NULL : impacts_of(ui, ui_place(ui));
-	if (outlook_is_large(ui) && !ui->forecasts_hidden && !ui->outlook.typed && all) {
-		/* with very many shards, one forecast for all services replaces the column */
-		CLEANUP(sb_release) struct strbuf text = {0};
-
-		sb_add_hurt_shards(&text, ui->m, all, r.w - c.then);
-		grid_put(g, r.x + c.then, r.y + 1, r.w - c.then, INK_PLAIN, sb_text(&text));
-	}
 	if (drain)
 		put_drain_row(ui, g, (struct rect){r.x, r.y + end, r.w, drain});
 }

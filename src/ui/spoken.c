@@ -16,7 +16,7 @@ static void add_place(struct strbuf *sb, struct ui *ui, place_id p, const char *
 {
 	struct domain_status status = domain_status_of(ui, p);
 	uint32_t budget = UI_UNLIMITED_WORK;
-	const struct impact *i;
+	const struct forecast_total *i;
 
 	sb_add(sb, before);
 	sb_add_place_and_kind(sb, ui->m, p);
@@ -28,9 +28,9 @@ static void add_place(struct strbuf *sb, struct ui *ui, place_id p, const char *
 	const char *mark = status.origin == ORIGIN_NONE ? mark_after_name(ui, p) : "";
 	sb_addf(sb, ": %s%s%s", status.origin == ORIGIN_NONE ? "up" : domain_status_look(&status)->word,
 	        *mark ? ", " : "", mark);
-	while (!ui->forecasts_hidden && impacts_work_place(ui, p, &budget))
+	while (!ui->forecasts_hidden && forecasts_work_on_total(ui, p, MARK_KILLED, &budget))
 		budget = UI_UNLIMITED_WORK;
-	i = ui->forecasts_hidden || status.mark != MARK_NONE ? NULL : impacts_of(ui, p);
+	i = ui->forecasts_hidden || status.mark != MARK_NONE ? NULL : known_total(ui, p, MARK_KILLED);
 	if (i) {
 		sb_add(sb, ". If it fails: ");
 		sb_add_hurt_shards(sb, ui->m, i, UI_MAX_W);

@@ -50,7 +50,7 @@ struct ui *ui_new(struct state *s, const struct ui_options *options)
 	ui->commands = options->commands ? options->commands : ui_commands;
 	ui->prompt_keys = prompt_keys;
 	key_names_init(ui);
-	impacts_init(ui);
+	present_init(ui);
 	prompt_start(ui);
 	step_history_start(ui);
 	ui->requirements.checker = options->checker;
@@ -78,8 +78,9 @@ void ui_free(struct ui *ui)
 	hand_release(ui);
 	edits_release(ui);
 	key_names_release(ui);
-	impacts_release(ui);
-	outlook_release(ui);
+	present_release(ui);
+	forecasts_release(ui);
+	selected_step_release(ui);
 	lines_release(&ui->sentences);
 	requirements_release(ui);
 	prompt_release(ui);
@@ -488,9 +489,11 @@ static bool wait_for_answers(struct ui *ui, bool idle)
 
 bool ui_work(struct ui *ui, uint32_t budget)
 {
-	bool more = work_on_search(ui, &budget) || outlook_work(ui, &budget) ||
+	bool more = work_on_search(ui, &budget) || forecasts_work_on_selection(ui, &budget) ||
 	            work_on_views(ui, &budget);
 
+	if (!more && !ui->is_urgent) /* no view waits for the rest of its forecasts */
+		background_query_end(&ui->forecasts.query);
 	more = wait_for_answers(ui, !more) || more;
 	sql_view_update(ui);
 	open_sql_answer(ui);
@@ -498,7 +501,7 @@ bool ui_work(struct ui *ui, uint32_t budget)
 		return true;
 	/* with the results, another row may be selected, whose effects aren't known yet */
 	ui_prepare_frame(ui);
-	return outlook_is_pending(ui);
+	return awaits_selection_forecast(ui);
 }
 
 bool ui_work_urgently(struct ui *ui, uint32_t budget)

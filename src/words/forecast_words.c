@@ -24,7 +24,7 @@ static void add_length_of_pause(struct strbuf *sb, duration pause, bool is_whole
 	sb_addf(sb, " %s", text);
 }
 
-void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct impact *i,
+void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
                           int form)
 {
 	/* Even the shortest labels must not read as the present state. */
@@ -38,30 +38,30 @@ void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct
 		[CONDITION_DATA_OFFLINE] = {"would take data offline", "data offline?", "offline?"},
 		[CONDITION_DATA_LOST] = {"would lose data", "data lost?", "data lost?"},
 	};
-	const enum condition c = condition_of_failure(i);
+	const enum condition c = condition_of_total(total);
 	const bool has_amount = form < LABEL_FORMS - 1;
 
 	if (!is_problem(c)) {
-		sb_add(sb, are_all_out(i) ? "" : NO_OUTAGE);
+		sb_add(sb, are_all_out(total) ? "" : NO_OUTAGE);
 		return;
 	}
 	sb_add(sb, labels[c][form]);
 	if (c == CONDITION_PAUSE && has_amount)
-		add_length_of_pause(sb, i->pause, form == 0);
+		add_length_of_pause(sb, total->pause, form == 0);
 	if (c == CONDITION_DOWN && has_amount)
-		sb_addf(sb, " %u", i->stops);
+		sb_addf(sb, " %u", total->count[DAMAGE_STOP]);
 	if (c == CONDITION_DOWN && form == 0)
-		sb_addf(sb, " %s", shard_word(m, i->stops != 1));
+		sb_addf(sb, " %s", shard_word(m, total->count[DAMAGE_STOP] != 1));
 }
 
-void sb_add_failure_label_within(struct strbuf *sb, const struct model *m, const struct impact *i,
+void sb_add_failure_label_within(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
                                  int cells)
 {
 	CLEANUP(sb_release) struct strbuf label = {0};
 
 	for (int form = 0; form < LABEL_FORMS; form++) {
 		sb_clear(&label);
-		sb_add_failure_label(&label, m, i, form);
+		sb_add_failure_label(&label, m, total, form);
 		if (text_cells(sb_text(&label)) <= cells)
 			break;
 	}
@@ -99,19 +99,19 @@ static void add_shard_count(struct strbuf *sb, const struct shard_count *count, 
 }
 
 /* Returns whether all of it fits. The first item is added in any case. */
-static bool add_shard_counts(struct strbuf *sb, const struct model *m, const struct impact *i,
+static bool add_shard_counts(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
                              bool has_times, int cells)
 {
-	const uint32_t *with = i->conditions;
+	const uint32_t *n = total->count;
 	const struct shard_count counts[] = {
-		{with[CONDITION_DATA_LOST], "loses its data", .many = "lose their data"},
-		{with[CONDITION_DATA_OFFLINE], "has data offline", .many = "have data offline"},
-		{i->split, "has a split brain", .many = "have a split brain"},
-		{i->down + i->read_only, "stops", .many = "stop"},
-		{with[CONDITION_LOST_WRITES], "loses writes", .many = "lose writes"},
-		{count_writes_at_risk(i), "may lose", "may lose", i->rpo, " writes"},
-		{i->partial, "fails some requests", .many = "fail some requests"},
-		{i->pauses, "pauses", "pause", .time = i->pause},
+		{n[DAMAGE_DATA_LOST], "loses its data", .many = "lose their data"},
+		{n[DAMAGE_NO_DATA] - n[DAMAGE_DATA_LOST], "has data offline", .many = "have data offline"},
+		{n[DAMAGE_SPLIT], "has a split brain", .many = "have a split brain"},
+		{n[DAMAGE_STOP_WITH_DATA], "stops", .many = "stop"},
+		{n[DAMAGE_WRITES_LOST], "loses writes", .many = "lose writes"},
+		{n[DAMAGE_WRITES_AT_RISK], "may lose", "may lose", total->rpo, " writes"},
+		{n[DAMAGE_SOME_REQUESTS], "fails some requests", .many = "fail some requests"},
+		{n[DAMAGE_PAUSE], "pauses", "pause", .time = total->pause},
 	};
 	struct fitted_list list = {sb, cells};
 
@@ -132,18 +132,18 @@ static bool add_shard_counts(struct strbuf *sb, const struct model *m, const str
 	return list.cells >= 0;
 }
 
-void sb_add_hurt_shards(struct strbuf *sb, const struct model *m, const struct impact *i, int cells)
+void sb_add_hurt_shards(struct strbuf *sb, const struct model *m, const struct forecast_total *total, int cells)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	if (!add_shard_counts(&text, m, i, true, cells)) {
+	if (!add_shard_counts(&text, m, total, true, cells)) {
 		sb_clear(&text);
-		add_shard_counts(&text, m, i, false, cells);
+		add_shard_counts(&text, m, total, false, cells);
 	}
 	if (text.len)
 		sb_add(sb, sb_text(&text));
 	else
-		sb_add(sb, are_all_out(i) ? NO_CHANGE : NO_OUTAGE);
+		sb_add(sb, are_all_out(total) ? NO_CHANGE : NO_OUTAGE);
 }
 
 /* ---- a service ---- */
@@ -170,11 +170,13 @@ static void add_shards_with_worst(struct fitted_list *list, const struct service
                                   const struct service_condition *c)
 {
 	CLEANUP(sb_release) struct strbuf part = {0}, unit = {0}, others = {0};
-	const uint32_t more = c->stopped > c->shards ? c->stopped - c->shards : 0;
+	const uint32_t more = c->stopped > c->nworst ? c->stopped - c->nworst : 0;
 
-	if (c->shards == c->of)
+	if (c->nworst == c->nshards)
 		return;
-	sb_addf(&part, " in %u of %u", c->shards, c->of);
+	if (c->worst == CONDITION_PAUSE || c->worst == CONDITION_OVERLOADED)
+		return; /* find_service_conditions() knows these only for a whole service */
+	sb_addf(&part, " in %u of %u", c->nworst, c->nshards);
 	sb_add_phrase(&unit, NULL, " {text %s}", unit_word(sv, true));
 	if (more)
 		sb_addf(&others, ", %u more %s", more, more == 1 ? "stops" : "stop");
@@ -206,46 +208,40 @@ void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t se
 		add_further_word(&list, m, c, c->requests, mood);
 	if (is_problem(c->data) && c->data != c->worst)
 		add_further_word(&list, m, c, c->data, mood);
-	if (c->pause && c->requests != CONDITION_PAUSE)
+	if (c->pause && c->requests != CONDITION_PAUSE && !is_outage(c->worst))
 		add_further_word(&list, m, c, CONDITION_PAUSE, mood);
 }
 
-void sb_add_service_forecast(struct strbuf *sb, const struct model *m, uint32_t service,
-                             const struct service_forecast *f, int cells)
+void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
+                           const struct service_change *change, int cells)
 {
-	CLEANUP(sb_release) struct strbuf word = {0};
+	const struct service_condition then = news_of_change(change);
+	const size_t start = sb->len;
 
-	if (f->trend == TREND_SAME) {
+	if (change->trend == TREND_SAME) {
 		sb_add(sb, NO_CHANGE);
 		return;
 	}
-	if (f->trend == TREND_RUNS_AGAIN && !is_problem(f->then.worst)) {
+	if (change->trend == TREND_RUNS_AGAIN && !is_problem(then.worst)) {
 		sb_add(sb, "runs again");
 		return;
 	}
-	sb_add_service_word(&word, m, &f->then, MOOD_WOULD);
-	sb_add(sb, sb_text(&word));
-	sb_add_service_extent(sb, m, service, &f->then, MOOD_WOULD, cells - text_cells(sb_text(&word)));
+	sb_add_service_word(sb, m, &then, MOOD_WOULD);
+	cells -= text_cells(sb_text(sb) + start);
+	sb_add_service_extent(sb, m, service, &then, MOOD_WOULD, cells);
 }
 
-enum condition sb_add_forecast_of_all(struct strbuf *sb, const struct model *m,
-                                      const struct service_forecast *all)
+enum condition sb_add_new_problems(struct strbuf *sb, const struct model *m,
+                                   const struct service_change *all)
 {
-	CLEANUP(free_pointer) trouble_set *troubles = xcalloc(m->nservices + 1ul, sizeof(*troubles));
+	CLEANUP(free_pointer) trouble_set *added = xcalloc(m->nservices + 1ul, sizeof(*added));
 	enum condition worst = CONDITION_RUNNING;
-	bool has_problem = false;
 
-	for (uint32_t v = 0; v < m->nservices; v++) {
-		if (is_part_of_service(&m->services[v]))
-			continue;
-		has_problem |= all[v].trend == TREND_SAME;
-		worst = worse_condition(worst, condition_of_forecast(&all[v]));
-		if (all[v].trend != TREND_SAME)
-			troubles[v] = all[v].then.troubles;
+	for (uint32_t service = 0; service < m->nservices; service++) {
+		added[service] = all[service].added & ~RESERVE_TROUBLES;
+		worst = worse_condition(worst, condition_of(added[service]));
 	}
 	if (is_problem(worst))
-		sb_add_overall(sb, m, troubles, MOOD_WOULD);
-	else
-		sb_add(sb, has_problem ? "nothing more stops" : NO_OUTAGE);
+		sb_add_overall(sb, m, added, MOOD_WOULD);
 	return worst;
 }

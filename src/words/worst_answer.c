@@ -155,7 +155,7 @@ static bool is_same_outage(const struct write_outage *x, const struct write_outa
 {
 	return x->place == y->place && x->delta.pause.cause == y->delta.pause.cause &&
 	       x->delta.pause.length == y->delta.pause.length &&
-	       !x->delta.took.writes == !y->delta.took.writes;
+	       !x->delta.harm.count[DAMAGE_NO_WRITES] == !y->delta.harm.count[DAMAGE_NO_WRITES];
 }
 
 /* Adds one line for the first rows that have the same outage. Returns their number. */
@@ -171,7 +171,7 @@ static size_t add_outage(struct answer_form *a, const struct outage_row *rows, s
 	if (d->pause.length != DURATION_NONE)
 		answer_line(a, LABEL_PAUSES, "{time %jd} if {place %u} fails, waiting for {service %u}",
 		            d->pause.length, failed, cause);
-	else if (d->took.writes)
+	else if (d->harm.count[DAMAGE_NO_WRITES])
 		answer_line(a, LABEL_WHY, "%s for {service %u} if {place %u} fails",
 		            services.len == 1 ? "waits" : "wait", cause, failed);
 	else

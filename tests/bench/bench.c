@@ -223,13 +223,8 @@ static double time_impacts(const struct state *s)
 	const struct model *m = engine_model(state_engine(s));
 	double start = now();
 
-	for (domain_id d = ROOT + 1; d < m->ndomains; d++) {
-		struct impact impact = {0};
-		uint64_t cursor = 0;
-
-		while (!impact.known)
-			state_impact(s, d, MARK_KILLED, &impact, &cursor, UINT32_MAX);
-	}
+	for (domain_id d = ROOT + 1; d < m->ndomains; d++)
+		total_if_marked(s, d, MARK_KILLED);
 	return now() - start;
 }
 

@@ -8,21 +8,12 @@
 
 void keep_worse_failure(const struct state *s, domain_id d, struct next_failure *ret)
 {
-	struct impact now = {.known = false};
-	uint64_t cursor = 0;
+	const struct forecast_total total = total_if_marked(s, d, MARK_KILLED);
 
-	while (!now.known)
-		state_impact(s, d, MARK_KILLED, &now, &cursor, UINT32_MAX);
-	const uint32_t of_now[] = {now.lost, now.stops, now.newest, now.pauses};
-	const uint32_t worst[] = {ret->impact.lost, ret->impact.stops, ret->impact.newest,
-	                          ret->impact.pauses};
-	size_t i = 0;
-	while (i < COUNT_OF(worst) && of_now[i] == worst[i])
-		i++;
-	if (i == COUNT_OF(worst) || of_now[i] < worst[i])
+	if (compare_forecasts(&total, &ret->total, BY_NEXT_FAILURE) <= 0)
 		return;
 	ret->worst = d;
-	ret->impact = now;
+	ret->total = total;
 }
 
 void find_next_failure(struct analysis *a, uint8_t level, struct next_failure *ret)

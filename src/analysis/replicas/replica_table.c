@@ -97,30 +97,12 @@ static void add_situation(struct replica_table *t, uint32_t shard)
 	t->filler->work += SHARDS_PER_VISIT * VISITS_PER_SITUATION;
 }
 
-/*
- * The transition doesn't say everything about a shard with dependencies: what it waits for, and
- * whether its machines are up, depend on where it is.
- */
-static uint64_t situation_key(const struct replica_table *t, uint32_t shard)
-{
-	const struct state *s = t->source.state;
-	uint64_t key = state_transition(s, shard);
-
-	if (!t->model->services[t->filler->service].nneeds)
-		return key;
-	const struct outcome *o = state_outcome(s, shard);
-
-	key = hash_mix(hash_pair((uint32_t)key, o->wait.cause) ^ hash_mix((uint64_t)o->rto + 1));
-	ARRAY_EACH(d, shard_places(t->model, shard), shard_size(t->model, shard))
-		key = hash_mix(key + state_gone(s, *d));
-	return key;
-}
-
 static uint32_t find_situation(struct replica_table *t, uint32_t shard)
 {
 	struct table_filler *f = t->filler;
 	uint32_t known = (uint32_t)f->situations.len;
-	uint32_t at = table_find_or_add(&f->situation_index, situation_key(t, shard), known);
+	const uint64_t key = situation_key(t->source.state, &t->model->services[f->service], shard);
+	uint32_t at = table_find_or_add(&f->situation_index, key, known);
 
 	if (at == known)
 		add_situation(t, shard);

@@ -121,6 +121,24 @@ struct situation situation_of_shard(const struct state *s, uint32_t shard)
 	return situation_of(s, &why);
 }
 
+/*
+ * The transition doesn't say everything about a shard with dependencies: what it waits for, and
+ * whether its machines are up, depend on where it is.
+ */
+uint64_t situation_key(const struct state *s, const struct service *sv, uint32_t shard)
+{
+	if (!sv->nneeds)
+		return state_transition(s, shard);
+	const struct model *m = engine_model(state_engine(s));
+	const struct outcome *o = state_outcome(s, shard);
+	uint64_t key = hash_pair(state_transition(s, shard), o->wait.cause);
+
+	key = hash_mix(key ^ hash_mix((uint64_t)o->rto + 1));
+	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
+		key = hash_mix(key + state_gone(s, *d));
+	return key;
+}
+
 /* ---- replicas ---- */
 
 /* An elected leader steps down without its quorum. */

@@ -59,7 +59,7 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
 		for (uint32_t v = 0; v < a->model->nservices; v++) {
 			const struct step_delta *d = &deltas[v], *worst = &w->of[v].delta;
 
-			if ((d->took.writes || d->took.pauses) && d->pause.cause != v &&
+			if ((d->harm.count[DAMAGE_NO_WRITES] || d->harm.count[DAMAGE_PAUSE]) && d->pause.cause != v &&
 			    duration_max(worst->pause.length, d->pause.length) != worst->pause.length)
 				w->of[v] = (struct write_outage){places->at[i], *d};
 		}

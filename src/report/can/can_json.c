@@ -188,7 +188,7 @@ void can_json(FILE *out, struct can_parts *c)
 		export_status_json(&j, r->now);
 	if (a->next.worst != NO_PLACE)
 		json_add(&j, "next: {domain: place %u, stops: %u, loses: %u}", a->next.worst,
-		         a->next.impact.stops, a->next.impact.lost);
+		         a->next.total.count[DAMAGE_STOP], a->next.total.count[DAMAGE_NO_DATA]);
 	if (a->risk.domain != NO_PLACE)
 		json_add(&j, "data_risk: {domain: place %u, data: %s, shards: %u}", a->risk.domain,
 		         data_names[a->risk.data], a->risk.affected);

@@ -14,6 +14,7 @@
 #include "ui/core/forecasts_p.h"
 #include "ui/core/hand_p.h"
 #include "ui/core/layout_p.h"
+#include "ui/core/present_p.h"
 #include "ui/core/report_p.h"
 #include "ui/core/requirements_p.h"
 #include "ui/core/step_history_p.h"
@@ -80,8 +81,9 @@ struct ui {
 	bool is_measuring;          /* see layout_for_domains */
 	int scrolled;               /* rows of the content above the window */
 	place_id scrolled_to;       /* the selection when `scrolled` last followed it */
-	struct impacts impacts;
-	struct step_outlook outlook;
+	struct present present;
+	struct selected_step step;
+	struct forecast_cache forecasts;
 	struct split_brain sides;
 	struct state_report report;
 	struct lines sentences;          /* the headline; it wraps only on narrow screens */

@@ -92,7 +92,7 @@ static void layout_domains(struct layout *l, const struct ui *ui, int gap)
 	int more = least(free.h, rows_of_table(ui, INT_MAX - 1) - l->table.h);
 	if (!l->table.h || free.h <= 0)
 		return;
-	l->drain = ui->w < TWO_OUTLOOKS_W && free.h > more; /* a row, if there is no column for it */
+	l->drain = ui->w < TWO_FORECASTS_W && free.h > more; /* a row, if there is no column for it */
 	more += l->drain;
 	l->table.h += more;
 	l->problems.y += more;

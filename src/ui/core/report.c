@@ -8,13 +8,6 @@
 #include "words/problem_table.h"
 #include "words/step_lines.h"
 
-enum { SHARDS_IN_FRAME = 5000, SERVICES_IN_FRAME = 500 };
-
-bool is_too_large_for_frame(const struct ui *ui)
-{
-	return ui->m->nshards > SHARDS_IN_FRAME || ui->m->nservices > SERVICES_IN_FRAME;
-}
-
 void make_outcome_table(struct outcome_table *t, const struct ui *ui, const struct state *s,
                         struct answer_form *a)
 {
@@ -22,7 +15,7 @@ void make_outcome_table(struct outcome_table *t, const struct ui *ui, const stru
 
 	if (ui->m->knows_load) {
 		machines = xcalloc(ui->m->ndomains, sizeof(*machines));
-		loads_in(ui->impacts.loads, s, machines);
+		loads_in(ui->present.loads, s, machines);
 	}
 	if (machines && a)
 		answer_add_load(a, machines);
@@ -94,7 +87,7 @@ static void take_totals(struct ui *ui)
 {
 	struct state_report *r = &ui->report;
 
-	r->worst = condition_of_summary(&ui->impacts.summary);
+	r->worst = condition_of_summary(&ui->present.summary);
 	for (uint32_t v = 0; v < ui->m->nservices; v++) {
 		struct summary sum;
 
@@ -116,7 +109,7 @@ void report_update(struct ui *ui)
 
 	if (ui->report.version == state_version(ui->state) + 1)
 		return;
-	impacts_update(ui);
+	present_update(ui);
 	report_release(ui);
 	ui->report = (struct state_report){
 		.version = state_version(ui->state) + 1,
@@ -138,7 +131,7 @@ bool report_work(struct ui *ui, uint32_t budget)
 		return false;
 	if (!r->query.started)
 		background_query_start(ui, &r->query, NULL, write_report);
-	if (background_query_wait(&r->query, REPORT_WAIT_MS))
+	if (background_query_wait(&r->query, CHILD_WAIT_MS))
 		return true;
 	if (r->query.rows.len) {
 		unpack_report(ui, query_record(&r->query, 0));

@@ -26,10 +26,6 @@ const char *report_badge(const struct ui *ui);
 
 /* ---- for forecasts, which are reports about other states ---- */
 
-#define REPORT_WAIT_MS 4 /* for a child process, between two looks at the keys */
-
-/* Returns whether a pass over all shards takes so long that a child process has to make it. */
-bool is_too_large_for_frame(const struct ui *ui);
 /* Makes the table of a state. Adds the line about its load to `a`, unless that is NULL. */
 void make_outcome_table(struct outcome_table *t, const struct ui *ui, const struct state *s,
                         struct answer_form *a);

@@ -227,7 +227,7 @@ static void complete_result(const struct ui *ui, struct step_result *result, con
 {
 	save_delta(result, s);
 	result->conditions = xcalloc(ui->m->nservices + 1ul, sizeof(*result->conditions));
-	find_service_conditions(s, ui->impacts.loads, MOMENT_OF_STEP, result->conditions);
+	find_service_conditions(s, ui->present.loads, MOMENT_OF_STEP, result->conditions);
 }
 
 void step_history_save_result(struct ui *ui)

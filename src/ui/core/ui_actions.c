@@ -74,7 +74,7 @@ static void add_part(struct strbuf *sb, const struct model *m, uint32_t n, const
 static void add_consequences(struct strbuf *sb, const struct ui *ui, const struct history_step *at)
 {
 	const struct step_delta *turn = &at->result.delta;
-	bool harm = is_problem(condition_of_impact(&turn->took));
+	bool harm = is_problem(condition_of_total(&turn->harm));
 
 	add_part(sb, ui->m, turn->resumed, "more ", "accepts writes", "accept writes");
 	add_part(sb, ui->m, turn->found, "", "has its data back", "have their data back");
@@ -85,7 +85,7 @@ static void add_consequences(struct strbuf *sb, const struct ui *ui, const struc
 	if (!harm && (sb->len || is_restoring(&at->step) || is_problem(ui->report.worst)))
 		return;
 	sb_add(sb, sb->len ? "; " : "");
-	sb_add_hurt_shards(sb, ui->m, &turn->took, UI_MAX_W);
+	sb_add_hurt_shards(sb, ui->m, &turn->harm, UI_MAX_W);
 }
 
 /* Shows the result of the last step: "us-east-1a killed: billing pauses for 2 min 30 s". */
@@ -175,7 +175,7 @@ static void show_refused_action(struct ui *ui, const struct action *a, enum effe
 /* Notifies the views and the journal. Shows a problem of the journal as a notice. */
 static void notify_step(struct ui *ui, enum ui_moved how)
 {
-	impacts_update(ui);
+	present_update(ui);
 	requirements_follow_members(ui);
 	if (how != UI_UNDID)
 		step_history_save_result(ui);

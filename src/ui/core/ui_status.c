@@ -13,19 +13,19 @@ enum mark mark_of_gone(uint8_t gone)
 	return gone & GONE_LOST ? MARK_KILLED : gone & GONE_DOWN ? MARK_DRAINED : MARK_NONE;
 }
 
-static size_t first_membership(const struct impacts *im, domain_id d)
+static size_t first_membership(const struct present *present, domain_id d)
 {
-	return first_from(im->members.at, im->members.len, sizeof(*im->members.at), d);
+	return first_from(present->members.at, present->members.len, sizeof(*present->members.at), d);
 }
 
 static bool is_marked_through_shared(const struct ui *ui, domain_id d, enum mark mark,
                                      uint32_t *ret)
 {
-	const struct impacts *im = &ui->impacts;
+	const struct present *present = &ui->present;
 
-	for (size_t i = first_membership(im, d);
-	     i < im->members.len && im->members.at[i].member == d; i++) {
-		*ret = im->members.at[i].shared;
+	for (size_t i = first_membership(present, d);
+	     i < present->members.len && present->members.at[i].member == d; i++) {
+		*ret = present->members.at[i].shared;
 		if (state_mark(ui->state, ui->m->ndomains + *ret) == mark)
 			return true;
 	}
@@ -50,12 +50,12 @@ static const struct cut *find_cut(const struct ui *ui, place_id p)
 
 static const struct cut *find_shared_cut(const struct ui *ui, domain_id d, uint32_t *ret_shared)
 {
-	const struct impacts *im = &ui->impacts;
+	const struct present *present = &ui->present;
 	const struct cut *cut = NULL;
 
-	for (size_t i = first_membership(im, d);
-	     !cut && i < im->members.len && im->members.at[i].member == d; i++) {
-		*ret_shared = im->members.at[i].shared;
+	for (size_t i = first_membership(present, d);
+	     !cut && i < present->members.len && present->members.at[i].member == d; i++) {
+		*ret_shared = present->members.at[i].shared;
 		cut = find_cut(ui, ui->m->ndomains + *ret_shared);
 	}
 	return cut;
@@ -172,12 +172,12 @@ bool all_is_up(const struct ui *ui)
 	size_t cuts;
 
 	state_cuts(ui->state, &cuts);
-	return !cuts && !ui->impacts.killed && !ui->impacts.drained;
+	return !cuts && !ui->present.killed && !ui->present.drained;
 }
 
 bool anything_is_down(const struct ui *ui)
 {
-	return !all_is_up(ui) || is_outage(condition_of_summary(&ui->impacts.summary));
+	return !all_is_up(ui) || is_outage(condition_of_summary(&ui->present.summary));
 }
 
 const char *question_about_boxes(const struct ui *ui)
@@ -201,12 +201,12 @@ const struct status_look *domain_status_look(const struct domain_status *status)
 /* Returns whether the place is slow itself, or because of a shared domain. */
 static bool is_marked_slow(const struct ui *ui, place_id p)
 {
-	const struct impacts *im = &ui->impacts;
+	const struct present *present = &ui->present;
 	bool slow = state_slow_mark(ui->state, p) != NULL;
 
-	for (size_t i = p < ui->m->ndomains ? first_membership(im, p) : im->members.len;
-	     !slow && i < im->members.len && im->members.at[i].member == p; i++)
-		slow = state_slow_mark(ui->state, ui->m->ndomains + im->members.at[i].shared) != NULL;
+	for (size_t i = p < ui->m->ndomains ? first_membership(present, p) : present->members.len;
+	     !slow && i < present->members.len && present->members.at[i].member == p; i++)
+		slow = state_slow_mark(ui->state, ui->m->ndomains + present->members.at[i].shared) != NULL;
 	return slow;
 }
 
@@ -217,16 +217,16 @@ const char *mark_after_name(const struct ui *ui, place_id p)
 	/* after a repair, the percentages on the map are how full disks are */
 	const struct repair_result *r = state_repair_result(ui->state);
 	bool shows_disks = ui->domains == VIEW_MAP && r && r->fullest.machine != NO_DOMAIN;
-	if (ui->impacts.overloads && p < ui->m->ndomains && !shows_disks && *ui->impacts.overloads[p])
-		return ui->impacts.overloads[p];
-	return ui->impacts.slower && is_marked_slow(ui, p) ? "SLOW" : "";
+	if (ui->present.overloads && p < ui->m->ndomains && !shows_disks && *ui->present.overloads[p])
+		return ui->present.overloads[p];
+	return ui->present.slower && is_marked_slow(ui, p) ? "SLOW" : "";
 }
 
 const char *mark_after_box(const struct ui *ui, domain_id d)
 {
 	const struct domain *domains = ui->m->domains;
 	const char *mark = mark_after_name(ui, d);
-	bool any = ui->impacts.slower || ui->impacts.overloads;
+	bool any = ui->present.slower || ui->present.overloads;
 
 	for (domain_id c = d + 1; any && c < domains[d].end; c = domains[c].end) {
 		if (domains[c].end != c + 1 || (state_gone(ui->state, c) & GONE_DOWN))
@@ -251,7 +251,7 @@ const enum text_style condition_inks[CONDITIONS] = {
 	[CONDITION_DATA_OFFLINE] = INK_LOST, [CONDITION_DATA_LOST] = INK_LOST,
 };
 
-enum text_style ink_of_forecast(enum condition c)
+enum text_style style_of_forecast(enum condition c)
 {
 	if (!is_problem(c))
 		return INK_FAINT;

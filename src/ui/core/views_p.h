@@ -88,7 +88,7 @@ struct view {
 	void (*enter)(struct ui *ui);
 	/* Leaves the innermost level of the view. Returns false if there is none. */
 	bool (*back)(struct ui *ui);
-	void (*aim)(struct ui *ui);             /* next kind of impact to list: writes, reads, data */
+	void (*aim)(struct ui *ui);             /* next kind of effect to list: writes, reads, data */
 	/* Adds the label of a command for the key bar. Adds nothing for the default label. */
 	void (*word)(const struct ui *ui, const char *command, struct strbuf *sb);
 	/* keeps the selection on the current item if the list is sorted again */

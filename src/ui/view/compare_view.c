@@ -41,8 +41,9 @@ static struct ui *map_new(const struct ui *ui, struct state *s)
 
 	*other = *ui;
 	other->state = s;
-	other->impacts = (struct impacts){.version = 0};
-	impacts_init(other);
+	other->present = (struct present){.version = 0};
+	other->forecasts = (struct forecast_cache){.version = 0};
+	present_init(other);
 	other->own[VIEW_MAP] = xcalloc(1, ui->views[VIEW_MAP]->size);
 	ui->views[VIEW_MAP]->start(other);
 	return other;
@@ -56,9 +57,10 @@ static void map_renew(struct ui *other, const struct ui *ui)
 	*other = *ui;
 	other->m = was.m;
 	other->state = was.state;
-	other->impacts = was.impacts;
+	other->present = was.present;
+	other->forecasts = was.forecasts;
 	other->own[VIEW_MAP] = was.own[VIEW_MAP];
-	impacts_update(other);
+	present_update(other);
 }
 
 /* ---- choosing the steps ---- */
@@ -68,7 +70,8 @@ static void forget_comparison(struct compare *c)
 	for (int i = 0; i < STEPS; i++) {
 		if (c->maps[i]) {
 			ui_release_view(c->maps[i], VIEW_MAP);
-			impacts_release(c->maps[i]);
+			present_release(c->maps[i]);
+			forecasts_release(c->maps[i]);
 		}
 		free(c->maps[i]);
 		c->maps[i] = NULL;

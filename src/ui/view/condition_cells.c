@@ -14,7 +14,7 @@ static void add_texts(struct strbuf *word, struct strbuf *extent, const struct u
 {
 	sb_add_service_word(word, ui->m, c, MOOD_IS);
 	cells -= text_cells(sb_text(word)) + 2 * is_outage(c->worst);
-	cells += is_outage(c->worst) && c->shards == c->of; /* see text_after_word */
+	cells += is_outage(c->worst) && c->nworst == c->nshards; /* see text_after_word */
 	sb_add_service_extent(extent, ui->m, service, c, MOOD_IS, cells);
 }
 
@@ -46,15 +46,15 @@ int cells_of_service_condition(const struct ui *ui, uint32_t service,
 	return least(cells + 2 * is_outage(c->worst), most);
 }
 
-void put_service_forecast(const struct ui *ui, struct pen *p, uint32_t service,
-                          const struct service_forecast *f)
+void put_service_change(const struct ui *ui, struct pen *p, uint32_t service,
+                          const struct service_change *f)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
-	const enum condition c = condition_of_forecast(f);
+	const enum condition c = condition_of_change(f);
 	const bool is_good_news = f->trend == TREND_RUNS_AGAIN && !is_problem(c);
 
-	sb_add_service_forecast(&text, ui->m, service, f, pen_room(p));
-	pen_put(p, is_good_news ? INK_OK : ink_of_forecast(c), sb_text(&text));
+	sb_add_service_change(&text, ui->m, service, f, pen_room(p));
+	pen_put(p, is_good_news ? INK_OK : style_of_forecast(c), sb_text(&text));
 }
 
 void put_listed_service(const struct ui *ui, struct pen p, uint32_t service)

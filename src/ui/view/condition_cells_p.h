@@ -11,8 +11,8 @@ void put_service_condition(const struct ui *ui, struct pen *p, uint32_t service,
 /* Returns the cells that it needs if `most` are available. */
 int cells_of_service_condition(const struct ui *ui, uint32_t service,
                                const struct service_condition *c, int most);
-void put_service_forecast(const struct ui *ui, struct pen *p, uint32_t service,
-                          const struct service_forecast *f);
+void put_service_change(const struct ui *ui, struct pen *p, uint32_t service,
+                          const struct service_change *f);
 /* Draws the name for a list in the order of list_shown_services(): "logs", "  its masters". */
 void put_listed_service(const struct ui *ui, struct pen p, uint32_t service);
 

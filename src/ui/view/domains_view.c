@@ -250,7 +250,7 @@ static void put_domain_name(const struct ui *ui, struct pen p, place_id place, c
 static void put_domain_forecast(const struct ui *ui, struct pen bar, struct pen damage,
                                 place_id place)
 {
-	const struct impact *i = impacts_of(ui, place);
+	const struct forecast_total *i = known_total(ui, place, MARK_KILLED);
 
 	if (domain_status_of(ui, place).mark == MARK_KILLED)
 		return;
@@ -368,11 +368,11 @@ static bool compute_tree(struct ui *ui, uint32_t *budget)
 {
 	const struct list *l = &TREE(ui)->list;
 	bool more =
-		selected_domain(ui) != NO_PLACE && impacts_work_place(ui, selected_domain(ui), budget);
+		selected_domain(ui) != NO_PLACE && forecasts_work_on_total(ui, selected_domain(ui), MARK_KILLED, budget);
 
 	for (size_t i = l->top; !more && i < list_end(l); i++)
 		if (TREE(ui)->rows.at[i] != SECTION)
-			more = impacts_work_place(ui, TREE(ui)->rows.at[i], budget);
+			more = forecasts_work_on_total(ui, TREE(ui)->rows.at[i], MARK_KILLED, budget);
 	return more;
 }
 

@@ -156,7 +156,7 @@ static enum text_style add_outcome(struct strbuf *sb, const struct state *s, uin
 		sb_add_condition(sb, m, condition, &details);
 	if (condition == CONDITION_RUNNING)
 		return INK_OK;
-	return is_future ? ink_of_forecast(condition) : condition_inks[condition];
+	return is_future ? style_of_forecast(condition) : condition_inks[condition];
 }
 
 /* Begins a row of the comparison. Its two values follow. */

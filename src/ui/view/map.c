@@ -430,7 +430,7 @@ static bool compute_children(struct ui *ui, place_id box, uint32_t *budget)
 	const domain_id inner = map_box_content(ui, box);
 
 	for (domain_id c = inner + 1; c < all[inner].end; c = all[c].end)
-		if (can_fail(ui, c) && impacts_work_place(ui, c, budget))
+		if (can_fail(ui, c) && forecasts_work_on_total(ui, c, MARK_KILLED, budget))
 			return true;
 	return false;
 }
@@ -443,11 +443,11 @@ static bool compute_map(struct ui *ui, uint32_t *budget)
 	if (map->service != NO_SERVICE && replica_counts_work(ui, map->service, budget))
 		return true;
 
-	bool more = map_selected(ui) && impacts_work_place(ui, map_selected(ui)->place, budget);
+	bool more = map_selected(ui) && forecasts_work_on_total(ui, map_selected(ui)->place, MARK_KILLED, budget);
 
 	for (size_t i = 0; !more && i < map->items.len; i++)
 		if (map->items.at[i].look != MAP_HIDDEN)
-			more = impacts_work_place(ui, map->items.at[i].place, budget);
+			more = forecasts_work_on_total(ui, map->items.at[i].place, MARK_KILLED, budget);
 	for (size_t i = 0; !more && i < map->items.len; i++)
 		if (map->items.at[i].look == MAP_COUNTED)
 			more = compute_children(ui, map->items.at[i].place, budget);

@@ -108,7 +108,7 @@ int map_longest_name(const struct ui *ui, domain_id d)
 
 	for (domain_id c = d + 1; c < m->domains[d].end; c = m->domains[c].end)
 		longest = larger(longest, text_cells(map_short_name(m, c)) + 1);
-	return longest + (shows_fullness(ui) ? 4 : ui->impacts.overloads ? 5 : 0);
+	return longest + (shows_fullness(ui) ? 4 : ui->present.overloads ? 5 : 0);
 }
 
 /* ---- the width of a box ---- */
@@ -480,12 +480,12 @@ enum frame_look { FRAME_PLAIN, FRAME_HEAVY, FRAME_DASHED, FRAME_ASCII, FRAME_LOO
 /* Returns CONDITION_RUNNING if nobody would notice the failure, or if that isn't known yet. */
 static enum condition danger_of_place(const struct ui *ui, place_id p)
 {
-	const struct impact *i = impacts_of(ui, p);
+	const struct forecast_total *i = known_total(ui, p, MARK_KILLED);
 
 	if (!i || domain_status_of(ui, p).mark != MARK_NONE ||
-	    !is_problem(condition_of_failure(i)))
+	    !is_problem(condition_of_total(i)))
 		return CONDITION_RUNNING;
-	return condition_of_failure(i);
+	return condition_of_total(i);
 }
 
 struct drawing find_status_of_boxes(const struct ui *ui, struct grid *g)
@@ -499,8 +499,8 @@ struct drawing find_status_of_boxes(const struct ui *ui, struct grid *g)
 		struct tile *s = &d.tiles[i];
 
 		s->status = domain_status_of(ui, item->place);
-		s->impact = item->look == MAP_HIDDEN ? NULL : impacts_of(ui, item->place);
-		s->danger = s->impact ? danger_of_place(ui, item->place) : CONDITION_RUNNING;
+		s->total = item->look == MAP_HIDDEN ? NULL : known_total(ui, item->place, MARK_KILLED);
+		s->danger = s->total ? danger_of_place(ui, item->place) : CONDITION_RUNNING;
 	}
 	for (size_t i = 0; i < map->items.len; i++) {
 		struct tile *s = &d.tiles[i];
@@ -520,7 +520,7 @@ struct drawing find_status_of_boxes(const struct ui *ui, struct grid *g)
 
 enum text_style label_style(enum condition danger)
 {
-	return does_damage(danger) ? ink_of_forecast(danger) : INK_FAINT;
+	return does_damage(danger) ? style_of_forecast(danger) : INK_FAINT;
 }
 
 bool will_lose_writes(const struct ui *ui, place_id p)
@@ -645,12 +645,12 @@ static struct counts count_inside(const struct ui *ui, domain_id d)
 	struct counts counts = {0};
 
 	for (domain_id c = d + 1; c < m->domains[d].end; c = m->domains[c].end) {
-		const struct impact *impact = impacts_of(ui, c);
+		const struct forecast_total *total = known_total(ui, c, MARK_KILLED);
 		const enum condition danger = danger_of_place(ui, c);
 
 		counts.n++;
-		counts.known += impact || !can_fail(ui, c);
-		counts.safe += impact && can_fail(ui, c) && !is_problem(danger) && !are_all_out(impact);
+		counts.known += total || !can_fail(ui, c);
+		counts.safe += total && can_fail(ui, c) && !is_problem(danger) && !are_all_out(total);
 		counts.pauses += danger == CONDITION_PAUSE;
 	}
 	return counts;

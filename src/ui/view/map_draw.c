@@ -35,7 +35,7 @@ place_id map_place(const struct ui *ui)
 static void add_overload_label(struct strbuf *sb, const struct ui *ui, const struct map_item *item,
                                enum condition danger)
 {
-	const uint32_t *overloads = ui->impacts.overloads_if_killed;
+	const uint32_t *overloads = ui->present.overloads_if_killed;
 	uint32_t n = overloads && danger < CONDITION_OVERLOADED ? overloads[item->place] : 0;
 
 	for (int form = 0; n && form < 3; form++) {
@@ -59,7 +59,7 @@ static void put_forecast_label(const struct drawing *d, const struct map_item *i
 
 	if (!d->labels)
 		return;
-	if (!s->impact)
+	if (!s->total)
 		sb_add(&label, glyph(d->g->ascii, GLYPH_PENDING));
 	else if (item->r.w > 20 && is_losing_side(d->ui, item->place, s))
 		sb_add(&label, "will lose writes");
@@ -68,9 +68,9 @@ static void put_forecast_label(const struct drawing *d, const struct map_item *i
 	if (!label.len) {
 		/* only boxes without room for a longer label have the shortest one, without the number */
 		int form = d->label_form[s->danger], longer = LABEL_FORMS - 2;
-		bool fits = form > longer && label_cells(d->ui->m, s->impact, longer) + 4 <= item->r.w;
+		bool fits = form > longer && label_cells(d->ui->m, s->total, longer) + 4 <= item->r.w;
 
-		sb_add_failure_label(&label, d->ui->m, s->impact, fits ? longer : form);
+		sb_add_failure_label(&label, d->ui->m, s->total, fits ? longer : form);
 	}
 	if (!label.len)
 		return;
@@ -315,9 +315,9 @@ void map_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 		const struct tile *s = &d.tiles[i];
 		int *form = &d.label_form[s->danger];
 
-		while (is_framed(&map->items.at[i]) && s->impact && !is_filled(s) &&
+		while (is_framed(&map->items.at[i]) && s->total && !is_filled(s) &&
 		       *form < LABEL_FORMS - 1 &&
-		       label_cells(d.ui->m, s->impact, *form) + 4 > map->items.at[i].r.w)
+		       label_cells(d.ui->m, s->total, *form) + 4 > map->items.at[i].r.w)
 			++*form;
 	}
 	for (size_t i = 0; i < map->items.len; i++) {

@@ -57,8 +57,8 @@ static void put_narrow_shared(const struct drawing *d, const struct map_item *it
 	put_box_name(d->ui, &p, is_filled(s) ? look->ink : INK_STRONG, sb_text(&title), is_selected);
 	if (is_filled(s)) {
 		pen_putf(&p, look->ink, " %s ", look->word);
-	} else if (d->labels && s->impact && !are_members_down(d->ui, item->place)) {
-		sb_add_failure_label_within(&label, d->ui->m, s->impact, pen_room(&p) - 1);
+	} else if (d->labels && s->total && !are_members_down(d->ui, item->place)) {
+		sb_add_failure_label_within(&label, d->ui->m, s->total, pen_room(&p) - 1);
 		pen_putf(&p, label_style(s->danger), " %s", sb_text(&label));
 	}
 	do {
@@ -69,11 +69,11 @@ static void put_narrow_shared(const struct drawing *d, const struct map_item *it
 		pen_putf(&p, INK_FAINT, "  %s", sb_text(&members));
 }
 
-int label_cells(const struct model *m, const struct impact *impact, int form)
+int label_cells(const struct model *m, const struct forecast_total *total, int form)
 {
 	CLEANUP(sb_release) struct strbuf label = {0};
 
-	sb_add_failure_label(&label, m, impact, form);
+	sb_add_failure_label(&label, m, total, form);
 	return text_cells(sb_text(&label));
 }
 
@@ -88,7 +88,7 @@ void put_shared(const struct drawing *d, const struct map_item *item, const stru
 	struct pen p = pen_at(d->g, item->r.x, item->r.y, item->r.w);
 	CLEANUP(sb_release) struct strbuf name = {0}, members = {0}, forecast = {0};
 	uint32_t most = MAX_MEMBERS;
-	bool has_label = d->labels && !is_filled(s) && s->impact;
+	bool has_label = d->labels && !is_filled(s) && s->total;
 
 	sb_add(&name, mark_sign(d->ui, item->place));
 	sb_add_place_and_kind(&name, d->ui->m, item->place);
@@ -99,7 +99,7 @@ void put_shared(const struct drawing *d, const struct map_item *item, const stru
 	if (is_filled(s))
 		pen_putf(&p, domain_status_look(&s->status)->ink, " %s ",
 		         domain_status_look(&s->status)->word);
-	int label = has_label ? label_cells(d->ui->m, s->impact, LABEL_FORMS - 2) + 2 : 0;
+	int label = has_label ? label_cells(d->ui->m, s->total, LABEL_FORMS - 2) + 2 : 0;
 	do {
 		sb_clear(&members);
 		add_members(&members, d->ui->m, item->place, most);
@@ -107,7 +107,7 @@ void put_shared(const struct drawing *d, const struct map_item *item, const stru
 	pen_putf(&p, INK_FAINT, "  %s", sb_text(&members));
 	if (!has_label || are_members_down(d->ui, item->place))
 		return;
-	sb_add_failure_label_within(&forecast, d->ui->m, s->impact, pen_room(&p) - 2);
+	sb_add_failure_label_within(&forecast, d->ui->m, s->total, pen_room(&p) - 2);
 	pen_putf(&p, label_style(s->danger), "  %s", sb_text(&forecast));
 }
 

@@ -50,12 +50,12 @@ static enum text_style add_label(const struct drawing *d, const struct map_item 
 	}
 	if (!d->labels || is_filled(s))
 		return INK_FAINT;
-	if (!s->impact)
+	if (!s->total)
 		sb_add(sb, glyph(d->ui->ascii, GLYPH_PENDING));
 	else if (cells >= (int)sizeof(loses_writes) - 1 && is_losing_side(d->ui, item->place, s))
 		sb_add(sb, loses_writes);
 	else
-		sb_add_failure_label_within(sb, d->ui->m, s->impact, cells);
+		sb_add_failure_label_within(sb, d->ui->m, s->total, cells);
 	return label_style(s->danger);
 }
 

@@ -36,7 +36,7 @@ struct drawing {
 	bool labels;             /* whether forecasts are shown: not in quiz mode or with replicas */
 	int label_form[CONDITIONS]; /* the longest form of each label that fits every box */
 	struct tile {
-		const struct impact *impact; /* NULL: not known yet */
+		const struct forecast_total *total; /* NULL: not known yet */
 		/* what its failure would cause, and the worst of the frames inside */
 		enum condition danger, inside;
 		struct domain_status status;
@@ -130,7 +130,7 @@ void put_narrow_item(const struct drawing *d, const struct map_item *item, const
 
 /* ---- map_foot.c ---- */
 
-int label_cells(const struct model *m, const struct impact *impact, int form);
+int label_cells(const struct model *m, const struct forecast_total *total, int form);
 void put_shared(const struct drawing *d, const struct map_item *item, const struct tile *s,
                 bool is_selected);
 /* Draws the legend, and the labels of the other rows below the boxes. */

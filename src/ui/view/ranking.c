@@ -15,7 +15,7 @@
  * alone ----
  *
  * The pairs are minimal cut sets of size two. A background process finds them, and then applies
- * each pair, worst first, to get its full impact.
+ * each pair, worst first, to get its total.
  */
 
 #define PAIR 2
@@ -31,7 +31,7 @@ static uint32_t count_places_of_level(const struct ui *ui)
 
 /*
  * The record of a row. The process writes the pairs of each target, worst first, then a record for
- * NO_TARGET, and then each pair again with its impact.
+ * NO_TARGET, and then each pair again with its total.
  */
 #define NO_TARGET (TARGETS + 1u)
 struct pairs_record {
@@ -125,7 +125,7 @@ static int write_pairs(void *context, FILE *out)
 			struct step_delta delta;
 			state_step_on(ui->state, VERB_KILL, r.pair.places, PAIR);
 			state_last_delta(ui->state, &delta);
-			r.pair.impact = delta.took;
+			r.pair.total = delta.harm;
 			r.pair.tried = true;
 			state_undo(ui->state);
 			query_write_row(out, &r, sizeof(r), NULL, 0);
@@ -142,7 +142,7 @@ static void rank_failure(ranked_list *all, size_t at)
 {
 	struct ranked moved = all->at[at];
 
-	for (; at > 0 && is_worse_failure(&moved.impact, &all->at[at - 1].impact); at--)
+	for (; at > 0 && is_worse_failure(&moved.total, &all->at[at - 1].total); at--)
 		all->at[at] = all->at[at - 1];
 	all->at[at] = moved;
 }
@@ -164,7 +164,7 @@ static void list_pairs(struct ui *ui)
 		if (record->at == r->best.len)
 			vec_push(&r->best, record->pair);
 		r->best.at[record->at] = record->pair;
-		r->best.at[record->at].impact = effects_on(&record->pair.impact, r->effects);
+		r->best.at[record->at].total = effects_on(&record->pair.total, r->effects);
 	}
 	for (size_t i = 1; q && !q->working && i < r->best.len; i++)
 		rank_failure(&r->best, i);
@@ -203,7 +203,7 @@ static void put_chosen_status(const struct ui *ui, struct pen *p)
 		                                     : NO_OUTAGE);
 }
 
-enum { MOST_FORECASTS = 8, MOST_NAMED = 8 };
+enum { MAX_FORECASTS = 8, MAX_NAMED = 8 };
 
 /* The services for which the selected failure has the same word. */
 struct equal_forecasts {
@@ -212,19 +212,21 @@ struct equal_forecasts {
 };
 typedef VEC(struct equal_forecasts) forecast_groups;
 
-static enum condition condition_for_target(const struct service_forecast *f, unsigned target)
+static enum condition condition_for_target(const struct service_change *f, unsigned target)
 {
 	if (f->trend == TREND_SAME)
 		return CONDITION_RUNNING;
+	const struct service_condition then = news_of_change(f);
+
 	if (target == ALL_EFFECTS)
-		return f->then.worst;
-	return target == TARGET_DATA ? f->then.data : f->then.requests;
+		return then.worst;
+	return target == TARGET_DATA ? then.data : then.requests;
 }
 
 static void add_to_group(forecast_groups *groups, const struct ui *ui, uint32_t service,
                          enum condition c)
 {
-	struct service_condition then = ui->outlook.then[service].then;
+	struct service_condition then = known_changes(ui, IF_STEP_IS_TAKEN)[service].then;
 	struct equal_forecasts new = {.word = {0}};
 
 	then.worst = c;
@@ -240,19 +242,21 @@ static void add_to_group(forecast_groups *groups, const struct ui *ui, uint32_t 
 }
 
 /* Adds the words for the selected failure, the worst first: "Down: a and b. Pauses 30 s: c." */
-static void add_service_forecasts(struct strbuf *sb, const struct ui *ui, unsigned target)
+static void add_service_changes(struct strbuf *sb, const struct ui *ui, unsigned target)
 {
 	CLEANUP(vec_release) forecast_groups groups = {0};
+	const struct service_change *changes = known_changes(ui, IF_STEP_IS_TAKEN);
 
-	for (enum condition c = CONDITIONS - 1; ui->outlook.known && is_problem(c); c--)
-		for (uint32_t s = 0; s < ui->m->nservices && groups.len < MOST_FORECASTS; s++)
-			if (condition_for_target(&ui->outlook.then[s], target) == c &&
-			    !is_part_of_service(&ui->m->services[s]))
+	if (!changes)
+		return;
+	for (enum condition c = CONDITIONS - 1; is_problem(c); c--)
+		for (uint32_t s = 0; s < ui->m->nservices && groups.len < MAX_FORECASTS; s++)
+			if (condition_for_target(&changes[s], target) == c)
 				add_to_group(&groups, ui, s, c);
 	VEC_EACH(group, &groups) {
 		sb_addf(sb, "%s%c%s: ", sb->len ? " " : "", ascii_upper(*group->word.text),
 		        group->word.text + 1);
-		sb_add_list_of(sb, ui->m, group->services.at, group->services.len, MOST_NAMED,
+		sb_add_list_of(sb, ui->m, group->services.at, group->services.len, MAX_NAMED,
 		               sb_add_name_of_service);
 		sb_addc(sb, '.');
 		free_all(group->word.text, group->services.at);
@@ -321,8 +325,8 @@ void worst_draw(const struct ui *ui, struct grid *g, struct rect r)
 		           damage = pen_at(g, r.x + DAMAGE_X, y, r.w - DAMAGE_X);
 
 		put_ranked_place(ui, &place, one->places[0]);
-		ranking_put_bar(ui, &bar, &one->impact);
-		ranking_put_damage(&damage, ui->m, &one->impact);
+		ranking_put_bar(ui, &bar, &one->total);
+		ranking_put_damage(&damage, ui->m, &one->total);
 	}
 }
 
@@ -479,15 +483,18 @@ static bool stop_ranking(struct ui *ui)
 /* Returns whether the place contains the new one, whose failure does the same damage. */
 static bool is_implied_by(const struct ui *ui, const struct ranked *one, const struct ranked *new)
 {
-	return *one->places < ui->m->ndomains && domain_contains(ui->m, *one->places, *new->places) &&
-	       do_same_damage(&one->impact, &new->impact);
+	if (*one->places >= ui->m->ndomains || !domain_contains(ui->m, *one->places, *new->places))
+		return false;
+	if (one->total.pause != new->total.pause)
+		return false;
+	return compare_forecasts(&one->total, &new->total, BY_PROBLEMS) == 0;
 }
 
 static void insert_ranked(struct ui *ui, struct ranked new)
 {
 	struct ranking *r = RANKING(ui);
 
-	if (!count_hurt_shards(&new.impact)) {
+	if (!new.total.count[DAMAGE_ANY]) {
 		r->nsafe++;
 		return;
 	}
@@ -521,7 +528,7 @@ static bool compute_ranking(struct ui *ui, uint32_t *budget)
 	if (r->stopped)
 		return false;
 	for (; r->next_place < end && *budget; r->next_place++) {
-		if (is_candidate(ui, r->next_place) && impacts_work_place(ui, r->next_place, budget))
+		if (is_candidate(ui, r->next_place) && forecasts_work_on_total(ui, r->next_place, MARK_KILLED, budget))
 			return true;
 		*budget -= *budget > 0;
 	}
@@ -540,7 +547,7 @@ void ranking_update(struct ui *ui)
 		if (is_candidate(ui, r->nlisted))
 			insert_ranked(ui, (struct ranked){
 				.places = {r->nlisted, NO_PLACE}, .tried = true,
-				.impact = effects_on(impacts_of(ui, r->nlisted), r->effects)});
+				.total = effects_on(known_total(ui, r->nlisted, MARK_KILLED), r->effects)});
 }
 
 /* ---- the table ---- */
@@ -625,13 +632,13 @@ static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struc
 		put_ranked_place(ui, p, (one ? one->places : r->chosen)[column]);
 	} else if (column == COL_HURT) {
 		if (one && one->tried)
-			ranking_put_bar(ui, p, &one->impact);
+			ranking_put_bar(ui, p, &one->total);
 	} else if (!one) {
 		put_chosen_status(ui, p);
 	} else if (!one->tried) {
 		pen_put(p, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 	} else {
-		ranking_put_damage(p, ui->m, &one->impact);
+		ranking_put_damage(p, ui->m, &one->total);
 		if (!ui_is_narrow(ui) && requirement_violated_by(ui, one) &&
 		    pen_room(p) > (int)sizeof(badge)) {
 			pen_skip(p, 2);
@@ -657,7 +664,7 @@ static void add_ranking_sentence(const struct ui *ui, size_t row, struct strbuf 
 		sb_addf(sb, "%u %s %s only if both fail.", both, shard_word(ui->m, both != 1),
 		        breaks[r->effects][both == 1]);
 	if (!ui_is_narrow(ui) || !ui->layout.table.h) /* else the table above the keys has them */
-		add_service_forecasts(sb, ui, r->effects);
+		add_service_changes(sb, ui, r->effects);
 	const struct missed *missed = requirement_violated_by(ui, &r->best.at[row]);
 	if (!missed || state_position(ui->state))
 		return;

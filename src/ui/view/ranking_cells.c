@@ -78,11 +78,11 @@ void put_effects_setting(struct pen *p, unsigned shown)
 
 /* ---- cells ---- */
 
-void ranking_put_bar(const struct ui *ui, struct pen *p, const struct impact *i)
+void ranking_put_bar(const struct ui *ui, struct pen *p, const struct forecast_total *i)
 {
 	enum { CELLS = 18 };
-	enum text_style ink = ink_of_forecast(condition_of_failure(i));
-	uint64_t n = count_hurt_shards(i), of = count_shown_shards(ui->m);
+	enum text_style ink = style_of_forecast(condition_of_total(i));
+	uint64_t n = i->count[DAMAGE_ANY], of = count_shown_shards(ui->m);
 	uint64_t halves = of ? (2 * CELLS * n + of - 1) / of : 0; /* at least 1, unless n is 0 */
 	int end = p->x + CELLS;
 
@@ -93,10 +93,10 @@ void ranking_put_bar(const struct ui *ui, struct pen *p, const struct impact *i)
 	pen_skip(p, end - p->x);
 }
 
-void ranking_put_damage(struct pen *p, const struct model *m, const struct impact *i)
+void ranking_put_damage(struct pen *p, const struct model *m, const struct forecast_total *i)
 {
 	CLEANUP(sb_release) struct strbuf damage = {0};
 
 	sb_add_hurt_shards(&damage, m, i, pen_room(p));
-	pen_put(p, ink_of_forecast(condition_of_failure(i)), sb_text(&damage));
+	pen_put(p, style_of_forecast(condition_of_total(i)), sb_text(&damage));
 }

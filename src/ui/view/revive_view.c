@@ -126,7 +126,7 @@ static void draw_revival_cell(const struct ui *ui, size_t row, int column, struc
 
 static void add_no_revivals_text(const struct ui *ui, struct strbuf *sb)
 {
-	const struct summary *all = &ui->impacts.summary;
+	const struct summary *all = &ui->present.summary;
 
 	if (all_is_up(ui))
 		sb_add(sb, "Everything is up: nothing has to come back.");

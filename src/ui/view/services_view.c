@@ -39,7 +39,7 @@ struct services {
 /* What the failures of a column do to a service. */
 struct service_cell {
 	place_id worst; /* or NO_PLACE if nothing in the column can fail */
-	struct service_forecast forecast;
+	struct service_change forecast;
 	/* the failure that overloads a machine of the service most, or NO_PLACE */
 	place_id overloads;
 	domain_id machine;
@@ -86,7 +86,7 @@ static void note_overload(void *context, const struct failure_load *f)
 		const struct machine_load *load = &f->machines[d];
 		uint32_t at = 0, service;
 
-		while (has_too_much(load, 1) && load->now > ui->impacts.machines[d].now &&
+		while (has_too_much(load, 1) && load->now > ui->present.machines[d].now &&
 		       (service = next_service_on(ui->m, d, &at)) != NO_SERVICE)
 			for (size_t c = 0; c < ss->columns.len; c++) {
 				struct service_cell *cell = &x->cells[c * ui->m->nservices + service];
@@ -106,15 +106,15 @@ static void find_worst_places(const struct ui *ui, const struct failure_column *
 {
 	const struct model *m = ui->m;
 	CLEANUP(free_pointer) struct step_delta *deltas = xcalloc(m->nservices + 1ul, sizeof(*deltas));
-	CLEANUP(free_pointer) struct impact *worst = xcalloc(m->nservices + 1ul, sizeof(*worst));
+	CLEANUP(free_pointer) struct forecast_total *worst = xcalloc(m->nservices + 1ul, sizeof(*worst));
 
 	for (place_id p = ROOT + 1; p < m->ndomains + m->nshared; p++) {
 		if (!is_in_column(m, column, p) || !failure_by_service(ui->state, p, deltas))
 			continue;
 		for (uint32_t i = 0; i < m->nservices; i++)
-			if (cells[i].worst == NO_PLACE || is_worse_failure(&deltas[i].took, &worst[i])) {
+			if (cells[i].worst == NO_PLACE || is_worse_failure(&deltas[i].harm, &worst[i])) {
 				cells[i].worst = p;
-				worst[i] = deltas[i].took;
+				worst[i] = deltas[i].harm;
 			}
 	}
 }
@@ -123,18 +123,21 @@ static void find_worst_places(const struct ui *ui, const struct failure_column *
 static void forecast_worst_places(const struct ui *ui, struct service_cell *cells)
 {
 	const uint32_t n = ui->m->nservices;
-	CLEANUP(free_pointer) struct service_forecast *all = xcalloc(n + 1ul, sizeof(*all));
 	CLEANUP(free_pointer) bool *is_done = xcalloc(n + 1ul, sizeof(*is_done));
+	CLEANUP(free_pointer) bool *shares_place = xcalloc(n + 1ul, sizeof(*shares_place));
+	CLEANUP(forecast_release) struct forecast f;
 
+	forecast_init(&f, ui->state, NULL);
+	f.only = shares_place;
 	for (uint32_t first = 0; first < n; first++) {
 		if (is_done[first] || cells[first].worst == NO_PLACE)
 			continue;
-		struct action kill = action_on(VERB_KILL, cells[first].worst, NO_PLACE);
-
-		forecast_services(ui->state, NULL, &(struct step){&kill, 1}, 1, all);
+		for (uint32_t i = 0; i < n; i++)
+			shares_place[i] = cells[i].worst == cells[first].worst;
+		forecast_failure(&f, cells[first].worst);
 		for (uint32_t i = first; i < n; i++)
-			if (cells[i].worst == kill.place) {
-				cells[i].forecast = all[i];
+			if (shares_place[i]) {
+				cells[i].forecast = f.services[i];
 				is_done[i] = true;
 			}
 	}
@@ -153,13 +156,14 @@ static int write_worst_effects(void *context, FILE *out)
 	struct service_cell *all = xcalloc(ss->columns.len * m->nservices + 1, sizeof(*all));
 
 	for (size_t i = 0; i < ss->columns.len * m->nservices; i++)
-		all[i].worst = all[i].overloads = NO_PLACE;
+		all[i] = (struct service_cell){
+			.worst = NO_PLACE, .forecast.trend = TREND_SAME, .overloads = NO_PLACE};
 	if (m->knows_load) {
 		struct cell_overloads x = {ui, all};
 		struct level_set levels;
 
 		memset(&levels, true, sizeof(levels));
-		each_failure_load(ui->impacts.loads, ui->state, &levels, NULL, note_overload, &x);
+		each_failure_load(ui->present.loads, ui->state, &levels, NULL, note_overload, &x);
 	}
 	for (size_t c = ss->columns.len; c-- > 0;) {
 		struct service_cell *cells = all + c * m->nservices;
@@ -185,7 +189,7 @@ static const struct service_cell *get_cell(const struct ui *ui, size_t column, u
 /* Returns the worst that the failures of a column do to the service. */
 static enum condition condition_of_cell(const struct service_cell *cell)
 {
-	const enum condition c = condition_of_forecast(&cell->forecast);
+	const enum condition c = condition_of_change(&cell->forecast);
 
 	return cell->overloads != NO_PLACE ? worse_condition(c, CONDITION_OVERLOADED) : c;
 }
@@ -225,7 +229,7 @@ static int width_of_status(const struct ui *ui)
 	int widest = 7;
 
 	VEC_EACH(s, &SERVICES(ui)->shown) {
-		const struct service_condition *now = &impacts_conditions(ui)[*s];
+		const struct service_condition *now = &present_conditions(ui)[*s];
 
 		widest = larger(widest, cells_of_service_condition(ui, *s, now, ui->w / 3));
 	}
@@ -351,7 +355,7 @@ static void put_service_row(const struct ui *ui, struct grid *g, struct rect r,
 	struct pen now = pen_at(g, r.x + t->status_x, r.y, t->failures_x - t->status_x - 2);
 
 	put_listed_service(ui, pen_at(g, r.x, r.y, t->status_x - 2), service);
-	put_service_condition(ui, &now, service, &impacts_conditions(ui)[service]);
+	put_service_condition(ui, &now, service, &present_conditions(ui)[service]);
 	ARRAY_EACH(group, t->groups, t->ngroups) {
 		struct pen p = pen_at(g, r.x + group->x, r.y, least(group->cells - 1, r.w - group->x));
 		const struct service_cell *cell = get_cell(ui, group->first, service);
@@ -363,7 +367,7 @@ static void put_service_row(const struct ui *ui, struct grid *g, struct rect r,
 			pen_put(&p, INK_FAINT, glyph(p.g->ascii, GLYPH_PENDING));
 		} else {
 			add_cell_word(&word, ui, cell);
-			pen_put(&p, ink_of_forecast(condition_of_cell(cell)), sb_text(&word));
+			pen_put(&p, style_of_forecast(condition_of_cell(cell)), sb_text(&word));
 		}
 	}
 }
@@ -397,7 +401,7 @@ static void explain_problem(struct answer_form *a, const struct ui *ui, uint32_t
 	outcome_table_of_shard(&t, &(struct outcome_source){.state = ui->state},
 	                       find_worst_shard(ui, service));
 	answer_add_causes(a, &t, DETAIL_DECISIVE);
-	answer_add_ways_out(a, &t, impacts_cures(ui), DETAIL_DECISIVE);
+	answer_add_ways_out(a, &t, present_cures(ui), DETAIL_DECISIVE);
 	if (ui->m->services[service].nshards == 1)
 		answer_remove_subjects(a);
 }
@@ -438,20 +442,20 @@ static void add_failures(struct answer_form *a, const struct ui *ui, uint32_t se
 
 	for (size_t column = 0; column < SERVICES(ui)->columns.len; column++) {
 		const struct service_cell *cell = get_cell(ui, column, service);
-		const enum condition c = condition_of_forecast(&cell->forecast);
+		const enum condition c = condition_of_change(&cell->forecast);
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		if (!is_problem(c) || is_listed[c])
 			continue;
 		is_listed[c] = true;
 		begin_failure_row(a, ui, cell->worst);
-		sb_add_service_forecast(&text, ui->m, service, &cell->forecast, UI_MAX_W);
+		sb_add_service_change(&text, ui->m, service, &cell->forecast, UI_MAX_W);
 		answer_cell(a, condition_terms[c].tone, "%s", sb_text(&text));
 	}
 	add_worst_overload(a, ui, service);
 }
 
-static void write_outlook(struct ui *ui, uint32_t service, int width)
+static void write_problems_and_failures(struct ui *ui, uint32_t service, int width)
 {
 	const struct answer_frame frame = {.width = width, .is_ascii = ui->ascii, .is_dense = true};
 	CLEANUP(answer_release) struct answer_form now = {.model = ui->m}, next = {.model = ui->m};
@@ -564,7 +568,7 @@ static void put_narrow_service(const struct ui *ui, struct grid *g, struct rect 
 	put_listed_service(ui, pen_at(g, r.x, r.y, r.w), service);
 	if (beside || r.h > 1)
 		put_service_condition(ui, beside ? &now : &below, service,
-		                      &impacts_conditions(ui)[service]);
+		                      &present_conditions(ui)[service]);
 	if (r.h < 2)
 		return;
 	pen_skip(&below, beside ? 0 : 2);
@@ -654,7 +658,7 @@ static void update_services(struct ui *ui, struct rect r)
 	ss->details_rect.h = r.y + r.h - ss->details_rect.y;
 	lines_clear(&ss->details);
 	if (service != NO_SERVICE) {
-		write_outlook(ui, service, narrow ? r.w - 1 : r.w - 3);
+		write_problems_and_failures(ui, service, narrow ? r.w - 1 : r.w - 3);
 		write_requirements(ui, service, narrow ? r.w - 1 : r.w - 3);
 	}
 	if (!narrow || ss->details_of != service || ss->details_top >= ss->details.all.len)

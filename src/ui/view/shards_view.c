@@ -173,7 +173,7 @@ static bool extra_columns_work(struct ui *ui, const uint32_t *shards, size_t n, 
 			vec_clear(&cs->values);
 		struct shard_values new = {
 			.shard = shard,
-			.write_time = impacts_write_time(ui, shard, state_transition(ui->state, shard)),
+			.write_time = present_write_time(ui, shard, state_transition(ui->state, shard)),
 			.bytes_per_s = has_chosen_machines(ui->m, shard) ? AMOUNT_NONE :
 			               traffic_of_shard(state_engine(ui->state), shard,
 			                                state_transition(ui->state, shard)),
@@ -641,7 +641,7 @@ static void add_shard_note(struct strbuf *note, const struct ui *ui, const struc
 static enum text_style add_data_cell(struct strbuf *sb, const struct situation *now)
 {
 	sb_add_data(sb, now);
-	return ink_of_forecast(condition_of_data(now->troubles));
+	return style_of_forecast(condition_of_data(now->troubles));
 }
 
 /* Adds "for 9 s" if writes resumed by themselves, otherwise "until promoted". */

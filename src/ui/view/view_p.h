@@ -430,8 +430,8 @@ struct ranked {
 	place_id places[2];          /* the second one is NO_PLACE for a single failure */
 	uint32_t only_together;      /* number of shards that break only if both fail */
 	uint32_t last_shard;         /* last shard that was counted */
-	bool tried;                  /* `impact` is known */
-	struct impact impact;
+	bool tried;                  /* `total` is known */
+	struct forecast_total total;
 };
 typedef VEC(struct ranked) ranked_list;
 struct ranking {
@@ -461,8 +461,8 @@ void ranking_switch_size(struct ui *ui);
 #define LEVEL_ALL 0u /* every level, and shared domains */
 extern const struct sheet ranking_sheet, pairs_sheet;
 /* Draw a bar for the number of shards hurt, and the damage (ranking_cells.c). */
-void ranking_put_bar(const struct ui *ui, struct pen *p, const struct impact *i);
-void ranking_put_damage(struct pen *p, const struct model *m, const struct impact *i);
+void ranking_put_bar(const struct ui *ui, struct pen *p, const struct forecast_total *i);
+void ranking_put_damage(struct pen *p, const struct model *m, const struct forecast_total *i);
 /* Draws "←→ nodes". */
 void put_level_setting(const struct ui *ui, struct pen *p, unsigned level);
 /* Returns the topmost level with at least 3 places, or else the one with the most. */

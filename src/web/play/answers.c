@@ -195,10 +195,9 @@ static void add_map(struct json *j, const struct model *m)
 
 struct survey {
 	place_id next;         /* the place that is evaluated, with its progress */
-	uint64_t cursor;
-	struct impact impact;
+	struct quick_forecast forecast;
 	place_id worst;        /* or NO_PLACE */
-	struct impact of_worst;
+	struct forecast_total of_worst;
 };
 static struct survey survey;
 
@@ -240,12 +239,12 @@ static bool is_surveyed(place_id p)
 }
 
 /* Of equal failures, the smaller place is worse news. */
-static void compare_with_worst(place_id p, const struct impact *i)
+static void compare_with_worst(place_id p, const struct forecast_total *i)
 {
 	const bool is_smaller = survey.worst < model->ndomains && p < model->ndomains &&
 	                        model->domains[p].level > model->domains[survey.worst].level;
 
-	if (!is_problem(condition_of_failure(i)) || is_worse_failure(&survey.of_worst, i))
+	if (!is_problem(condition_of_total(i)) || is_worse_failure(&survey.of_worst, i))
 		return;
 	if (is_smaller || is_worse_failure(i, &survey.of_worst)) {
 		survey.worst = p;
@@ -258,21 +257,19 @@ static void add_effects_of(const place_id *failed, uint32_t n);
 /* Does a part of the work for the next place. */
 static void survey_next(void)
 {
-	const struct impact *i = &survey.impact;
+	const struct forecast_total *i = &survey.forecast.total;
 	CLEANUP(sb_release) struct strbuf label = {0};
 
 	if (is_surveyed(survey.next)) {
-		state_impact(found, survey.next, MARK_KILLED, &survey.impact, &survey.cursor, 1000);
-		if (!i->known)
+		if (!forecast_place(found, survey.next, MARK_KILLED, 1000, &survey.forecast))
 			return;
 		compare_with_worst(survey.next, i);
 		sb_add_failure_label(&label, model, i, 0);
-		json_add(answer, "[%u, !%d, %s]", survey.next, does_damage(condition_of_failure(i)),
+		json_add(answer, "[%u, !%d, %s]", survey.next, does_damage(condition_of_total(i)),
 		         sb_text(&label));
 	}
 	survey.next++;
-	survey.cursor = 0;
-	survey.impact = (struct impact){0};
+	survey.forecast = (struct quick_forecast){.is_complete = false};
 }
 
 /*
@@ -369,7 +366,7 @@ static void add_effects_of(const place_id *failed, uint32_t n)
 	outcome_table_init(&t, &(struct outcome_source){.state = now});
 	answer_failure(&form, &t, failed, n);
 	add_form(&form);
-	json_bool(answer, "hurts", is_problem(condition_of_failure(&all.took)));
+	json_bool(answer, "hurts", is_problem(condition_of_total(&all.harm)));
 	add_stopped_services();
 }
 

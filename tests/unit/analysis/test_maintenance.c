@@ -88,7 +88,7 @@ static void a_safe_drain__names_the_worst_next_failure(void **state)
 	assert_true(a.a.allowed);
 	assert_int_equal(a.a.no_spare.len, 30);
 	assert_true(a.a.risk.keep_up.len > 0);
-	assert_int_equal(a.a.next.impact.stops, 20);
+	assert_int_equal(a.a.next.total.count[DAMAGE_STOP], 20);
 	end(&a);
 }
 

@@ -242,11 +242,10 @@ static size_t count_transitions_of_forecasts(uint32_t machines)
 	begin_fleet(&f, machines, "stateless");
 	struct state *s = state_new(f.engine);
 	for (domain_id d = 1; d < f.model->ndomains; d++) {
-		struct impact impact = {.known = false};
+		const struct forecast_total total = total_if_marked(s, d, MARK_KILLED);
 
-		for (uint64_t cursor = 0; !impact.known;)
-			state_impact(s, d, MARK_KILLED, &impact, &cursor, UINT32_MAX);
-		assert_int_equal(impact.worse[STATUS_DEGRADED], 2);
+		assert_int_equal(total.working_there, 2);
+		assert_int_equal(total.count[DAMAGE_STOP], 0);
 	}
 	const size_t n = engine_transition_count(f.engine);
 	state_free(s);

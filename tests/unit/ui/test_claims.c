@@ -165,22 +165,22 @@ static unsigned check_table(struct world *w)
 	place_id p = ui_place(w->ui);
 	unsigned checked = 0;
 
-	if (p == NO_PLACE || w->ui->outlook.heals || !outlook_has_step(w->ui))
+	if (p == NO_PLACE || w->ui->step.heals || !has_selected_step(w->ui))
 		return 0;
 	for (uint32_t s = 0; s < w->m->nservices; s++) {
-		const struct service_forecast *f = &w->ui->outlook.then[s];
-		const enum condition c = condition_of_forecast(f);
+		const struct service_change *f = &known_changes(w->ui, IF_STEP_IS_TAKEN)[s];
+		const enum condition c = condition_of_change(f);
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		sb_add_service_forecast(&text, w->m, s, f, UI_MAX_W);
+		sb_add_service_change(&text, w->m, s, f, UI_MAX_W);
 		if (!is_outage(c))
 			must_hold(w, !stops(w, VERB_KILL, p, s), sb_text(&text), p);
 		else if (runs(w, s) && c != CONDITION_SPLIT_BRAIN)
 			must_hold(w, stops(w, VERB_KILL, p, s), sb_text(&text), p);
 		if (losses_of(w, p, s).data)
 			must_hold(w, !strncmp(sb_text(&text), "data ", 5), sb_text(&text), p);
-		if (w->ui->outlook.if_drained && stops(w, VERB_DRAIN, p, s))
-			must_hold(w, is_outage(condition_of_forecast(&w->ui->outlook.if_drained[s])), "drain", p);
+		if (known_changes(w->ui, IF_SELECTION_IS_DRAINED) && stops(w, VERB_DRAIN, p, s))
+			must_hold(w, is_outage(condition_of_change(&known_changes(w->ui, IF_SELECTION_IS_DRAINED)[s])), "drain", p);
 		checked++;
 	}
 	if (strstr(sb_text(&w->screen), "is shut down instead: " NO_OUTAGE))
@@ -194,13 +194,13 @@ static unsigned check_places(struct world *w)
 	unsigned checked = 0;
 
 	for (place_id p = 1; p < w->m->ndomains; p++) {
-		const struct impact *i = is_up(w, p) ? impacts_of(w->ui, p) : NULL;
+		const struct forecast_total *i = is_up(w, p) ? known_total(w->ui, p, MARK_KILLED) : NULL;
 		CLEANUP(sb_release) struct strbuf label = {0};
 
 		if (!i)
 			continue;
 		sb_add_failure_label(&label, w->m, i, 0);
-		if (!is_outage(condition_of_failure(i)))
+		if (!is_outage(condition_of_total(i)))
 			must_hold(w, !stops(w, VERB_KILL, p, NO_SERVICE), sb_text(&label), p);
 		if (strstr(sb_text(&label), "would stop"))
 			must_hold(w, stops(w, VERB_KILL, p, NO_SERVICE), sb_text(&label), p);

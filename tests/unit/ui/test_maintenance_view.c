@@ -66,7 +66,7 @@ static void assert_told_is_so(struct fixture *f)
 	if (are_down_by_others(f->ui, &targets, MARK_KILLED)) {
 		struct summary before = {0};
 
-		assert_false(f->ui->outlook.known);
+		assert_null(known_changes(f->ui, IF_STEP_IS_TAKEN));
 		state_summary(f->s, &before);
 		press(f, "K");
 		state_summary(f->s, &is);
@@ -74,14 +74,14 @@ static void assert_told_is_so(struct fixture *f)
 		free(told);
 		return;
 	}
-	assert_true(f->ui->outlook.known);
+	assert_non_null(known_changes(f->ui, IF_STEP_IS_TAKEN));
 	for (uint32_t s = 0; s < f->m->nservices; s++)
-		told[s] = f->ui->outlook.then[s].then;
-	press(f, f->ui->outlook.heals ? "R" : "K");
+		told[s] = known_changes(f->ui, IF_STEP_IS_TAKEN)[s].then;
+	press(f, f->ui->step.heals ? "R" : "K");
 	for (uint32_t s = 0; s < f->m->nservices; s++) {
 		state_service_summary(f->s, s, &is);
 		assert_int_equal(told[s].worst, condition_of_summary(&is));
-		assert_int_equal(told[s].shards, is.conditions[told[s].worst]);
+		assert_int_equal(told[s].nworst, is.conditions[told[s].worst]);
 		assert_int_equal(told[s].stopped, is.stopped);
 		assert_int_equal(told[s].rpo, is.rpo);
 	}

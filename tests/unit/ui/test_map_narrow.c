@@ -232,7 +232,7 @@ static bool has_label(const struct fixture *f, const struct map_item *item)
 	for (int cells = 0; cells < 40; cells++) {
 		struct strbuf label = {0};
 
-		sb_add_failure_label_within(&label, f->ui->m, impacts_of(f->ui, item->place), cells);
+		sb_add_failure_label_within(&label, f->ui->m, known_total(f->ui, item->place, MARK_KILLED), cells);
 		found |= strstr(sb_text(&rows), sb_text(&label)) != NULL;
 		sb_release(&label);
 	}

@@ -102,7 +102,7 @@ static void assert_screen_is_so(struct fixture *f)
 static void assert_domains_are_so(struct fixture *f)
 {
 	for (domain_id d = 1; d < f->m->ndomains; d++) {
-		const struct impact *i = impacts_of(f->ui, d);
+		const struct forecast_total *i = known_total(f->ui, d, MARK_KILLED);
 		struct action kill = {VERB_KILL, d, NO_PLACE, NO_SERVICE, NO_SHARD};
 		struct state *then;
 		struct step_delta turn;
@@ -112,11 +112,7 @@ static void assert_domains_are_so(struct fixture *f)
 		then = state_clone(f->s);
 		state_step(then, &(struct step){&kill, 1}, NULL);
 		state_last_delta(then, &turn);
-		assert_int_equal(i->writes, turn.took.writes);
-		assert_int_equal(i->reads, turn.took.reads);
-		assert_int_equal(i->lost, turn.took.lost);
-		assert_int_equal(i->newest, turn.took.newest);
-		assert_memory_equal(i->conditions, turn.took.conditions, sizeof(i->conditions));
+		assert_memory_equal(i->count, turn.harm.count, sizeof(i->count));
 		state_free(then);
 	}
 }

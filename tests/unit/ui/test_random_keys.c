@@ -225,7 +225,7 @@ static bool does_nothing(const struct random_state *w, const struct step *step)
 	state_last_delta(then, &turn);
 	state_free(then);
 	/* more missing data doesn't change the result if some is already missing */
-	return nothing && !turn.took.newest;
+	return nothing && !turn.harm.count[DAMAGE_RECENT_WRITES];
 }
 
 /*

@@ -41,19 +41,19 @@ static void assert_harm_is_true(struct fixture *f, const char *ref)
 {
 	size_t candidates;
 	place_id p;
-	const struct impact *told;
+	const struct forecast_total *told;
 	struct harm real;
 
 	assert_int_equal(resolve_place(f->m, ref, strlen(ref), &p, NULL, 0, &candidates), RESOLVE_OK);
 	ui_go(f->ui, p);
 	screen(f);
-	told = impacts_of(f->ui, p);
+	told = known_total(f->ui, p, MARK_KILLED);
 	real = harm_of(f, VERB_KILL, p);
 	assert_non_null(told);
-	assert_int_equal(told->writes, real.stop);
-	assert_int_equal(told->reads, real.unread);
-	assert_int_equal(told->newest, real.newest);
-	assert_int_equal(told->lost, real.lost);
+	assert_int_equal(told->count[DAMAGE_NO_WRITES], real.stop);
+	assert_int_equal(count_unreadable(told), real.unread);
+	assert_int_equal(told->count[DAMAGE_RECENT_WRITES], real.newest);
+	assert_int_equal(told->count[DAMAGE_NO_DATA], real.lost);
 }
 
 static void predicted_harm__is_what_the_kill_does(void **state)
@@ -77,16 +77,13 @@ static void predicted_drain__is_what_the_drain_does(void **state)
 	press(&f, ":kill c<Enter>");
 	for (place_id p = 1; p < f.m->ndomains + f.m->nshared; p++) {
 		struct harm real = harm_of(&f, VERB_DRAIN, p);
-		struct impact impact;
-		uint64_t cursor = 0;
+		struct forecast_total total;
 
-		do
-			state_impact(f.s, p, MARK_DRAINED, &impact, &cursor, 1);
-		while (!impact.known);
-		assert_int_equal(impact.writes, real.stop);
-		assert_int_equal(impact.reads, real.unread);
-		assert_int_equal(impact.newest, real.newest);
-		assert_int_equal(impact.lost, real.lost);
+		total = total_if_marked(f.s, p, MARK_DRAINED);
+		assert_int_equal(total.count[DAMAGE_NO_WRITES], real.stop);
+		assert_int_equal(count_unreadable(&total), real.unread);
+		assert_int_equal(total.count[DAMAGE_RECENT_WRITES], real.newest);
+		assert_int_equal(total.count[DAMAGE_NO_DATA], real.lost);
 	}
 	release(&f);
 }
@@ -99,7 +96,7 @@ static void newest_writes__are_counted_and_told(void **state)
 		"faultline: 1\nlevels: [region, node]\ntopology: {a: [n1], b: [n2]}\nservices:\n"
 		"  db: {write: 1, read: 1, failover: auto, replicas: [n1, {at: n2, role: standby}]}\n", 80, 24, true);
 
-	assert_int_equal(impacts_of(f.ui, ui_place(f.ui))->newest, 1);
+	assert_int_equal(known_total(f.ui, ui_place(f.ui), MARK_KILLED)->count[DAMAGE_RECENT_WRITES], 1);
 	press(&f, "w");
 	assert_shows(row(&f, NULL), "n1 (node)");
 	assert_shows(row(&f, NULL), "1 service loses writes");
@@ -166,18 +163,18 @@ static void assert_pair_is_so(struct fixture *f, const struct ranked *pair, enum
 	count_both(f->s, pair->places[0], pair->places[1], both);
 	assert_int_equal(pair->only_together, both[t]);
 	state_last_delta(then, &turn);
-	turn.took = effects_on(&turn.took, t);
+	turn.harm = effects_on(&turn.harm, t);
 	assert_true(pair->tried);
-	assert_int_equal(pair->impact.writes, turn.took.writes);
-	assert_int_equal(pair->impact.reads, turn.took.reads);
-	assert_int_equal(pair->impact.newest, turn.took.newest);
-	assert_int_equal(pair->impact.lost, turn.took.lost);
+	assert_int_equal(pair->total.count[DAMAGE_NO_WRITES], turn.harm.count[DAMAGE_NO_WRITES]);
+	assert_int_equal(count_unreadable(&pair->total), count_unreadable(&turn.harm));
+	assert_int_equal(pair->total.count[DAMAGE_RECENT_WRITES], turn.harm.count[DAMAGE_RECENT_WRITES]);
+	assert_int_equal(pair->total.count[DAMAGE_NO_DATA], turn.harm.count[DAMAGE_NO_DATA]);
 	state_free(then);
 }
 
 static bool is_worse(const struct ranked *a, const struct ranked *b, enum target t)
 {
-	struct impact x = effects_on(&a->impact, t), y = effects_on(&b->impact, t);
+	struct forecast_total x = effects_on(&a->total, t), y = effects_on(&b->total, t);
 
 	return is_worse_failure(&x, &y);
 }
@@ -394,9 +391,9 @@ static void forecast_of_a_pair__ignores_marked_domains(void **state)
 	press(&f, "1 wp");
 	assert_int_equal(f.ui->marked.len, 1);
 	assert_int_equal(ui_places(f.ui, places), 2);
-	assert_int_equal(f.ui->outlook.actions.len, 2);
+	assert_int_equal(f.ui->step.actions.len, 2);
 	for (int i = 0; i < 2; i++)
-		assert_int_equal(f.ui->outlook.actions.at[i].place, places[i]);
+		assert_int_equal(f.ui->step.actions.at[i].place, places[i]);
 	release(&f);
 }
 

@@ -378,7 +378,7 @@ static void compare_forecasts(const struct world *w, struct compared *n)
 	const struct replicas *v = REPLICAS(w->ui);
 
 	VEC_EACH(d, &v->columns.all) {
-		const struct grid_forecast *f = forecast_of_place(w->ui, *d);
+		const struct cached_forecast *f = forecast_of_place(w->ui, *d);
 		uint32_t stopping = 0;
 
 		if (!f)

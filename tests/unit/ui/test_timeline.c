@@ -137,24 +137,24 @@ static void assert_came(const struct step_result *came, const json_t *before, co
 			assert_seconds(c->pause, seconds(service, "rto_s"));
 	}
 	assert_true(came->known);
-	assert_int_equal(came->delta.took.stops, stops);
+	assert_int_equal(came->delta.harm.count[DAMAGE_STOP], stops);
 	assert_int_equal(came->delta.back, back);
-	assert_int_equal(came->delta.took.lost, lost);
+	assert_int_equal(came->delta.harm.count[DAMAGE_NO_DATA], lost);
 	assert_int_equal(came->delta.found, found);
 	assert_int_equal(came->delta.leaders, leaders);
 	/* losing more writes doesn't change the outcome, so the exact number is unknown here */
-	assert_in_range(came->delta.took.newest, worse, unsafe);
+	assert_in_range(came->delta.harm.count[DAMAGE_RECENT_WRITES], worse, unsafe);
 }
 
 static void assert_changed(const struct step_result *came, const json_t *step)
 {
 	const json_t *changed = json_object_get(step, "changed");
 
-	assert_int_equal(came->delta.took.stops, json_integer_value(json_object_get(changed, "stopped")));
+	assert_int_equal(came->delta.harm.count[DAMAGE_STOP], json_integer_value(json_object_get(changed, "stopped")));
 	assert_int_equal(came->delta.back, json_integer_value(json_object_get(changed, "back")));
-	assert_int_equal(came->delta.took.lost, json_integer_value(json_object_get(changed, "lost")));
+	assert_int_equal(came->delta.harm.count[DAMAGE_NO_DATA], json_integer_value(json_object_get(changed, "lost")));
 	assert_int_equal(came->delta.found, json_integer_value(json_object_get(changed, "found")));
-	assert_int_equal(came->delta.took.newest, json_integer_value(json_object_get(changed, "newest")));
+	assert_int_equal(came->delta.harm.count[DAMAGE_RECENT_WRITES], json_integer_value(json_object_get(changed, "newest")));
 	assert_int_equal(came->delta.leaders, json_integer_value(json_object_get(changed, "leaders")));
 }
 

@@ -307,23 +307,25 @@ static void services_that_would_be_hit__add_up(void **state)
 		f = open_text(sb_text(&text), 80, 40, true);
 		press(&f, (const char *const[]){"", "jK", "jjD", "KjjX"}[rng_below(&r, 4)]);
 		for (int i = 0; i < 6; i++) {
-			const struct step_outlook *o = &f.ui->outlook;
-			const struct impact *impact;
+			const struct selected_step *o = &f.ui->step;
+			const struct forecast_total *total;
 			uint32_t stops = 0, lost = 0;
 
 			press(&f, "j");
-			impact = impacts_of(f.ui, ui_place(f.ui));
-			if (!o->known || o->heals || !impact || f.ui->impacts.killed ||
-			    f.ui->impacts.summary.stopped)
+			total = known_total(f.ui, ui_place(f.ui), MARK_KILLED);
+			const struct service_change *changes = known_changes(f.ui, IF_STEP_IS_TAKEN);
+
+			if (!changes || o->heals || !total || f.ui->present.killed ||
+			    f.ui->present.summary.stopped)
 				continue;
 			for (uint32_t s = 0; s < f.m->nservices; s++) {
-				const struct service_condition *then = &o->then[s].then;
+				const struct service_condition *then = &changes[s].then;
 
-				stops += then->stopped - impacts_conditions(f.ui)[s].stopped;
-				lost += then->worst >= CONDITION_DATA_OFFLINE ? then->shards : 0;
+				stops += then->stopped - present_conditions(f.ui)[s].stopped;
+				lost += then->worst >= CONDITION_DATA_OFFLINE ? then->nworst : 0;
 			}
-			assert_int_equal(stops, impact->stops);
-			assert_int_equal(lost, impact->lost);
+			assert_int_equal(stops, total->count[DAMAGE_STOP]);
+			assert_int_equal(lost, total->count[DAMAGE_NO_DATA]);
 			hit++;
 		}
 		release(&f);

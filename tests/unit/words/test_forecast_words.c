@@ -77,11 +77,12 @@ static void a_service__has_the_words_of_whatif_in_lower_case(void **state)
 	(void)state;
 	ARRAY_EACH(one, all, COUNT_OF(all)) {
 		CLEANUP(asked_release) struct asked q;
-		struct service_forecast forecasts[2];
+		CLEANUP(forecast_release) struct forecast f;
 
 		ask(&q, one->file, one->before, one->next);
-		forecast_services(q.s, NULL, q.next.at, q.next.len, forecasts);
-		sb_add_service_forecast(&q.text, q.m, 0, &forecasts[0], one->cells);
+		forecast_init(&f, q.s, NULL);
+		forecast_steps(&f, q.next.at, q.next.len);
+		sb_add_service_change(&q.text, q.m, 0, &f.services[0], one->cells);
 		assert_string_equal(sb_text(&q.text), one->says);
 	}
 }
@@ -110,10 +111,10 @@ static void a_place__has_three_labels_and_a_list(void **state)
 		state_step(q.s, q.next.at, NULL);
 		state_last_delta(q.s, &delta);
 		for (int form = 0; form < LABEL_FORMS; form++) {
-			sb_add_failure_label(&q.text, q.m, &delta.took, form);
+			sb_add_failure_label(&q.text, q.m, &delta.harm, form);
 			sb_addc(&q.text, '|');
 		}
-		sb_add_hurt_shards(&q.text, q.m, &delta.took, 80);
+		sb_add_hurt_shards(&q.text, q.m, &delta.harm, 80);
 		assert_string_equal(sb_text(&q.text), one->says);
 	}
 }

@@ -21,10 +21,10 @@ unsigned find_harm_rows(const struct ui *ui, int band)
 
 	list_headers(ui, band, &headers);
 	VEC_EACH(h, &headers) {
-		const struct grid_forecast *f = forecast_of_place(ui, h->d);
+		const struct cached_forecast *f = forecast_of_place(ui, h->d);
 
 		for (enum harm_row harm = 0; f && harm < HARM_ROWS; harm++)
-			harms |= (unsigned)(harmed_services(REPLICAS(ui), f)[harm] > 0) << harm;
+			harms |= (unsigned)(count_harmed_services(ui, f, harm) > 0) << harm;
 	}
 	return harms & ~(1u << ROW_SINGLES) ? harms : harms | 1u << ROW_STOP;
 }
@@ -82,8 +82,8 @@ static void put_numbers(const struct ui *ui, struct grid *g, const header_spans 
 
 	grid_put(g, v->layout.r.x, y, v->layout.names_w - 1, INK_PLAIN, label_of_harm(ui, harm));
 	VEC_EACH(h, headers) {
-		const struct grid_forecast *f = forecast_of_place(ui, h->d);
-		const uint32_t n = f ? harmed_services(v, f)[harm] : 0;
+		const struct cached_forecast *f = forecast_of_place(ui, h->d);
+		const uint32_t n = f ? count_harmed_services(ui, f, harm) : 0;
 		char number[16];
 
 		if (has_forecast(ui, h))

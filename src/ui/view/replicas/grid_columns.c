@@ -255,7 +255,7 @@ static int widest_verdict(const struct ui *ui, enum verdict_column column, int c
 
 static bool shows_forecast(const struct ui *ui)
 {
-	return outlook_has_step(ui) && !ui->forecasts_hidden && !hand_is_full(ui);
+	return has_selected_step(ui) && !ui->forecasts_hidden && !hand_is_full(ui);
 }
 
 /* Returns what the only column beside Quorum is about. */
@@ -263,7 +263,7 @@ static enum verdict_column choose_state_column(const struct ui *ui)
 {
 	const bool is_calm = all_is_up(ui) && ui->report.worst == CONDITION_RUNNING;
 
-	return shows_forecast(ui) && (is_calm || ui->outlook.typed) ? VERDICT_FORECAST : VERDICT_NOW;
+	return shows_forecast(ui) && (is_calm || ui->step.typed) ? VERDICT_FORECAST : VERDICT_NOW;
 }
 
 /* Places a column at *x, and moves that behind it. */

@@ -48,32 +48,29 @@ static void move_along_band(struct ui *ui, int by)
 	}
 }
 
-static bool is_worse_forecast(const struct replicas *v, const struct grid_forecast *a,
-                              const struct grid_forecast *b)
+/* That a service with one replica stops with it is no news, so these only break ties. */
+static bool is_worse_column(const struct damaged_services *a, const struct damaged_services *b)
 {
-	const uint32_t *x = harmed_services(v, a), *y = harmed_services(v, b);
-
-	if (a->worst != b->worst)
-		return a->worst > b->worst;
-	return x[ROW_STOP] != y[ROW_STOP] ? x[ROW_STOP] > y[ROW_STOP] : x[ROW_SINGLES] > y[ROW_SINGLES];
+	return order_by(compare_forecasts(&a->replicated, &b->replicated, BY_ALL_DAMAGE),
+	                compare_forecasts(&a->all, &b->all, BY_ALL_DAMAGE)) > 0;
 }
 
 /* Returns the column on the screen whose failure does the most harm, once that is known. */
 static uint32_t find_worst_column(const struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const struct grid_forecast *worst = NULL;
+	const struct cached_forecast *worst = NULL;
 	uint32_t found = v->layout.first_column;
 
 	for (uint32_t i = found; shown_column(&v->layout, i); i++) {
 		const domain_id d = v->columns.all.at[i];
-		const struct grid_forecast *f = forecast_of_place(ui, d);
+		const struct cached_forecast *f = forecast_of_place(ui, d);
 
 		if (d == NO_DOMAIN || !can_fail(ui, d))
 			continue;
 		if (!f)
 			return v->layout.first_column;
-		if (!worst || is_worse_forecast(v, f, worst)) {
+		if (!worst || is_worse_column(&f->damaged, &worst->damaged)) {
 			worst = f;
 			found = i;
 		}

@@ -113,7 +113,7 @@ static void write_reasons(struct lines *ls, const struct ui *ui, int width, int 
 static void write_last_reserve(struct lines *ls, const struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const struct step_outlook *o = &ui->outlook;
+	const struct selected_step *o = &ui->step;
 
 	if (o->typed || o->heals || o->actions.len != 1 ||
 	    o->actions.at[0].place != v->columns.all.at[v->cursor.column])
@@ -130,17 +130,17 @@ static void write_last_reserve(struct lines *ls, const struct ui *ui)
 
 static void write_forecast(struct lines *ls, const struct ui *ui, int width, int rows)
 {
-	const struct grid_forecast *f = forecast_of_selection(ui);
-	const char *why_not = REPLICAS(ui)->forecasts.why_not;
+	const struct cached_forecast *f = forecast_of_selection(ui);
+	const char *why_not = ui->forecasts.why_not;
 	CLEANUP(sb_release) struct strbuf step = {0};
 	const size_t first = ls->all.len;
 
-	if (!outlook_has_step(ui) || ui->forecasts_hidden || !REPLICAS(ui)->lines.len || rows < 1)
+	if (!has_selected_step(ui) || ui->forecasts_hidden || !REPLICAS(ui)->lines.len || rows < 1)
 		return;
-	if (ui->outlook.heals && !ui->outlook.typed && !(f && f->answer.headline))
+	if (ui->step.heals && !ui->step.typed && !(f && f->answer.headline))
 		return;
 	add_selected_step(&step, ui, width / 2);
-	if (!all_is_up(ui) && !ui->outlook.heals && !ui->outlook.typed)
+	if (!all_is_up(ui) && !ui->step.heals && !ui->step.typed)
 		sb_add(&step, " too");
 	lines_start(ls, INK_FOCUS, sb_text(&step));
 	if (!f || !f->answer.headline) {
@@ -148,10 +148,10 @@ static void write_forecast(struct lines *ls, const struct ui *ui, int width, int
 		           why_not ? why_not : glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
-	const uint32_t singles = harmed_services(REPLICAS(ui), f)[ROW_SINGLES];
+	const uint32_t singles = count_harmed_services(ui, f, ROW_SINGLES);
 
 	lines_addf(ls, INK_PLAIN, ", %s", f->answer.headline);
-	if (singles && singles + harmed_services(REPLICAS(ui), f)[ROW_STOP] > 1)
+	if (singles && singles + count_harmed_services(ui, f, ROW_STOP) > 1)
 		lines_addf(ls, INK_PLAIN, ", %u of them with a single replica", singles);
 	lines_add(ls, INK_PLAIN, ".");
 	rows -= (int)lines_wrap_last(ls, width);
@@ -225,7 +225,7 @@ static void share_rows(const struct ui *ui, int width, int rows, int ret[BLOCKS 
 		needed[GAPS] += needed[i] > 0;
 	}
 	/* a step back is the least news, so it only gets rows that nothing else needs */
-	if (ui->outlook.heals && !ui->outlook.typed && needed[PROBLEMS] + 2 > rows &&
+	if (ui->step.heals && !ui->step.typed && needed[PROBLEMS] + 2 > rows &&
 	    needed[FORECAST]) {
 		needed[FORECAST] = 0;
 		needed[GAPS]--;

@@ -126,6 +126,16 @@ const char *sign_of_condition(const struct ui *ui, enum condition c)
 	return ui->ascii ? "." : "·";
 }
 
+/* Requests that fail matter more than a risk, and even a short pause more than a missing spare. */
+static struct service_condition in_one_word(struct service_condition c)
+{
+	if (c.worst == CONDITION_MAY_LOSE_WRITES && c.requests == CONDITION_SOME_REQUESTS_FAIL)
+		return only_requests(&c);
+	if (c.pause)
+		c.worst = worse_condition(c.worst, CONDITION_PAUSE);
+	return c;
+}
+
 static void add_brief_word(struct strbuf *sb, enum condition c, enum mood mood)
 {
 	const char *word = short_terms[c].brief ? short_terms[c].brief : condition_word(c);
@@ -134,48 +144,45 @@ static void add_brief_word(struct strbuf *sb, enum condition c, enum mood mood)
 		sb_addc(sb, mood == MOOD_WOULD ? ascii_lower(*word) : *word);
 }
 
-static void add_fitting_word(struct strbuf *sb, const struct ui *ui, const struct fate *fate,
+static void add_fitting_word(struct strbuf *sb, const struct ui *ui, const struct service_condition *c,
                              enum mood mood, int cells)
 {
 	enum { MIN_AWAITED_W = 5 }; /* of a name that is shortened */
 	const char *waits = mood == MOOD_IS ? "WAITS FOR " : "waits for ";
 
-	if (mood == MOOD_IS)
-		sb_add_condition(sb, ui->m, fate->worst, &fate->details);
-	else
-		sb_add_future_condition(sb, ui->m, fate->worst, &fate->details);
+	sb_add_service_word(sb, ui->m, c, mood);
 	if (text_cells(sb_text(sb)) <= cells)
 		return;
 	sb_clear(sb);
-	if (fate->worst == CONDITION_WAITS && cells >= text_cells(waits) + MIN_AWAITED_W) {
+	if (c->worst == CONDITION_WAITS && cells >= text_cells(waits) + MIN_AWAITED_W) {
 		CLEANUP(sb_release) struct strbuf name = {0};
 
-		sb_add_needed_service(&name, ui->m, fate->details.waits_for);
+		sb_add_needed_service(&name, ui->m, c->waits_for);
 		CLEANUP(free_pointer) char *fitted =
 			name_fit(sb_text(&name), cells - text_cells(waits), ui->ascii);
 
 		sb_addf(sb, "%s%s", waits, fitted);
 		return;
 	}
-	add_brief_word(sb, fate->worst, mood);
+	add_brief_word(sb, c->worst, mood);
 }
 
 /* Adds "DOWN", or "DOWN in 2 of 6" if that is true of only some of the line's shards. */
-static void add_fate(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
-                     const struct fate *fate, enum mood mood, int cells)
+static void add_line_condition(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
+                     const struct service_condition *c, enum mood mood, int cells)
 {
 	CLEANUP(sb_release) struct strbuf word = {0}, part = {0};
 
-	add_fitting_word(&word, ui, fate, mood, cells);
+	add_fitting_word(&word, ui, c, mood, cells);
 	sb_add(sb, sb_text(&word));
-	if (fate->nworst >= line->nshards || fate->worst <= CONDITION_PAUSE)
+	if (c->nworst >= line->nshards || c->worst <= CONDITION_OVERLOADED)
 		return;
 	const int room = cells - text_cells(sb_text(&word));
 
-	sb_addf(&part, " in %u of %u", fate->nworst, line->nshards);
+	sb_addf(&part, " in %u of %u", c->nworst, line->nshards);
 	if (text_cells(sb_text(&part)) > room) {
 		sb_clear(&part);
-		sb_addf(&part, " %u/%u", fate->nworst, line->nshards);
+		sb_addf(&part, " %u/%u", c->nworst, line->nshards);
 	}
 	if (text_cells(sb_text(&part)) <= room)
 		sb_add(sb, sb_text(&part));
@@ -194,17 +201,17 @@ static trouble_set find_strains_of_line(const struct ui *ui, const struct shown_
 	VEC_EACH(mark, &line->marks)
 		if (mark->strain == STRAIN_OVERLOADED)
 			troubles |= TROUBLE_OVERLOAD;
-	if (ui->impacts.slower && line->nshards > 1 && line->kind != LINE_SINGLES)
-		*ret_slower = ui->impacts.slower[service].longer;
+	if (ui->present.slower && line->nshards > 1 && line->kind != LINE_SINGLES)
+		*ret_slower = ui->present.slower[service].longer;
 	return *ret_slower > 0 ? troubles | TROUBLE_SLOW : troubles;
 }
 
 /* `seen`: the troubles that the cell is about. */
-static struct fate present_of_line(const struct ui *ui, const struct shown_line *line,
+static struct service_condition present_of_line(const struct ui *ui, const struct shown_line *line,
                                    trouble_set seen)
 {
 	const struct replicas *v = REPLICAS(ui);
-	struct fate sum = {.nworst = 0};
+	struct service_condition sum = {.nworst = 0};
 	duration slower;
 	const trouble_set strains = find_strains_of_line(ui, line, &slower);
 
@@ -215,11 +222,14 @@ static struct fate present_of_line(const struct ui *ui, const struct shown_line 
 
 		if (is_cut_off(ui->state, row->first))
 			troubles |= TROUBLE_CUT_OFF;
-		merge_fate(&sum, &(struct fate){
-			.worst = condition_of_cell(troubles & seen), .nworst = row->nshards,
-			.details = {0, now->outcome.rpo, slower, now->waits_for}});
+		struct service_condition part = condition_of_equal_shards(troubles & seen, row->nshards);
+
+		part.rpo = now->outcome.rpo;
+		part.slower = slower;
+		part.waits_for = now->waits_for;
+		merge_condition(&sum, &part);
 	}
-	return sum;
+	return in_one_word(sum);
 }
 
 static enum text_style add_quorum(struct strbuf *sb, const struct ui *ui,
@@ -260,21 +270,21 @@ static enum text_style add_now(struct strbuf *sb, const struct ui *ui,
                                int cells)
 {
 	const bool has_data = REPLICAS(ui)->layout.verdicts[VERDICT_DATA].w > 0;
-	const struct fate now = present_of_line(ui, line, has_data ? ~DATA_TROUBLES : ALL_TROUBLES);
+	const struct service_condition now = present_of_line(ui, line, has_data ? ~DATA_TROUBLES : ALL_TROUBLES);
 
-	add_fate(sb, ui, line, &now, MOOD_IS, cells);
+	add_line_condition(sb, ui, line, &now, MOOD_IS, cells);
 	return condition_inks[now.worst];
 }
 
 static enum text_style add_data(struct strbuf *sb, const struct ui *ui,
                                 const struct shown_line *line)
 {
-	const struct fate now = present_of_line(ui, line, DATA_TROUBLES);
+	const struct service_condition now = present_of_line(ui, line, DATA_TROUBLES);
 
 	if (now.worst == CONDITION_RUNNING && line->kind != LINE_SINGLES)
 		sb_add_data(sb, situation_of_line(REPLICAS(ui), line));
 	else
-		sb_add_data_condition(sb, now.worst, now.details.rpo);
+		sb_add_data_condition(sb, now.worst, now.rpo);
 	return condition_inks[now.worst];
 }
 
@@ -292,51 +302,51 @@ static trouble_set shown_effects(const struct ui *ui)
 	return effects && ui->lower_half == HALF_MATRIX ? of_target[effects - 1] : ALL_TROUBLES;
 }
 
-struct fate future_of_line(const struct ui *ui, const struct shown_line *line,
-                           const struct grid_forecast *f)
+struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,
+                                     const struct cached_forecast *f)
 {
 	const trouble_set shown = shown_effects(ui);
-	struct fate sum = {.nworst = 0};
+	struct service_change sum = {.added = 0};
 
-	ARRAY_EACH(row, &REPLICAS(ui)->line_rows.at[line->first], line->nrows) {
-		struct fate fate = f->rows[*row];
-
-		if (shown != ALL_TROUBLES && !(fate.troubles & shown))
-			fate.worst = CONDITION_RUNNING;
-		else if (shown == DATA_TROUBLES)
-			fate.worst = condition_of_data(fate.troubles);
-		else if (shown != ALL_TROUBLES)
-			fate.worst = condition_of_requests(fate.troubles);
-		merge_fate(&sum, &fate);
-	}
+	ARRAY_EACH(row, &REPLICAS(ui)->line_rows.at[line->first], line->nrows)
+		if (shown == ALL_TROUBLES || f->changes[*row].then.troubles & shown)
+			merge_change(&sum, &f->changes[*row]);
+	if (shown == ALL_TROUBLES)
+		sum.then = in_one_word(sum.then);
+	else if (shown == DATA_TROUBLES)
+		sum.then = only_data(&sum.then);
+	else
+		sum.then = only_requests(&sum.then);
 	return sum;
 }
 
 /* What is so already, or what nobody would notice, is faint. */
-static enum text_style ink_of_future(const struct fate *fate)
+static enum text_style style_of_change(const struct service_change *change)
 {
-	if (fate->worst == CONDITION_PAUSE && !(fate->troubles & TROUBLE_PAUSE))
+	const struct service_condition *then = &change->then;
+
+	if (then->worst == CONDITION_PAUSE && !(then->troubles & TROUBLE_PAUSE))
 		return INK_PLAIN;
-	if (!is_problem(fate->worst) || !is_problem(condition_of(fate->fresh)))
+	if (!is_problem(then->worst) || !is_problem(condition_of(change->added)))
 		return INK_FAINT;
-	return ink_of_tone(condition_terms[fate->worst].tone);
+	return ink_of_tone(condition_terms[then->worst].tone);
 }
 
 enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
-                                   const struct shown_line *line, const struct grid_forecast *f,
+                                   const struct shown_line *line, const struct cached_forecast *f,
                                    int cells)
 {
 	if (!f) {
 		sb_add(sb, glyph(ui->ascii, GLYPH_PENDING));
 		return INK_FAINT;
 	}
-	const struct fate then = future_of_line(ui, line, f);
+	const struct service_change change = future_of_line(ui, line, f);
 
 	if (cells)
-		add_fate(sb, ui, line, &then, MOOD_WOULD, cells);
+		add_line_condition(sb, ui, line, &change.then, MOOD_WOULD, cells);
 	else
-		sb_add(sb, sign_of_condition(ui, then.worst));
-	return ink_of_future(&then);
+		sb_add(sb, sign_of_condition(ui, change.then.worst));
+	return style_of_change(&change);
 }
 
 enum text_style add_verdict(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
@@ -360,7 +370,7 @@ static void add_step_on(struct strbuf *sb, const struct ui *ui, const char *subj
 {
 	const char *verb = is_plural ? "fail" : "fails";
 
-	if (ui->outlook.heals)
+	if (ui->step.heals)
 		verb = is_plural ? "are back" : "is back";
 	sb_clear(sb);
 	sb_addf(sb, "If %s %s", subject, verb);
@@ -368,7 +378,7 @@ static void add_step_on(struct strbuf *sb, const struct ui *ui, const char *subj
 
 void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells)
 {
-	const struct step_outlook *o = &ui->outlook;
+	const struct selected_step *o = &ui->step;
 	CLEANUP(sb_release) struct strbuf name = {0};
 
 	if (o->typed) {

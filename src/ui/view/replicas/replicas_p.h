@@ -3,7 +3,7 @@
  *
  * From top to bottom it has the headers, the lines, footers about the failure of each column, the
  * shared domains, and the pane. analysis/replica_table.h computes the rows, shown_lines.c makes
- * lines of them, and grid_forecasts.c tries the failures. grid_columns.c and grid_rows.c find the
+ * lines of them, and grid_forecasts.c asks about failures. grid_columns.c and grid_rows.c find the
  * position of everything, and grid_draw.c draws it.
  *
  * The lines and the columns depend on the placement alone, so that no step moves a mark.
@@ -40,46 +40,10 @@ struct shown_line {
 	duration slower;         /* how much longer the writes of its first shard take */
 };
 
-/* The state of some shards, now or after a step. */
-struct fate {
-	enum condition worst;
-	uint32_t nworst;              /* shards in that condition */
-	trouble_set troubles, fresh;  /* of any shard; those that the step adds */
-	struct condition_details details;
-};
-
-/* Returns the condition for a single cell. Requests that fail matter more than a risk. */
-static inline enum condition condition_of_cell(trouble_set troubles)
-{
-	if (condition_of(troubles) == CONDITION_MAY_LOSE_WRITES && troubles & TROUBLE_SOME_CLIENTS)
-		return CONDITION_SOME_REQUESTS_FAIL;
-	return condition_of(troubles);
-}
-
-/* ---- forecasts ---- */
-
 /* The rows of a footer. */
 enum harm_row {
 	ROW_STOP, ROW_SPLIT, ROW_FAILING, ROW_OVERLOAD, ROW_AT_RISK, ROW_LOST_WRITES, ROW_OFFLINE,
 	ROW_SINGLES, HARM_ROWS
-};
-
-struct grid_forecast {
-	uint64_t key;
-	struct fate *rows;            /* [rows of the table] */
-	/* services with each harm; [1] has those with one replica in ROW_SINGLES alone */
-	uint32_t services[2][HARM_ROWS];
-	enum condition worst;         /* of what is new, for services with several replicas */
-	struct answer_form answer;    /* only for the selection; its headline lacks the condition */
-};
-
-struct grid_forecasts {
-	VEC(struct grid_forecast) known;
-	VEC(place_id) asked;          /* of the running query; NO_PLACE stands for the selection */
-	uint64_t asked_selection;     /* its key */
-	struct background_query query;
-	size_t ntaken;                /* rows of the query that are in `known` */
-	const char *why_not;          /* why there are no more, or NULL */
 };
 
 /* ---- the cursor ---- */
@@ -163,7 +127,6 @@ struct replicas {
 	bool has_namespaces, has_fold;    /* the lines have headings; a LINE_SINGLES */
 	bool is_unfolded;                 /* the user wants a line for each single replica */
 
-	struct grid_forecasts forecasts;
 	unsigned effects;                 /* that the matrix shows: enum target plus 1, or 0 for all */
 	struct grid_cursor cursor;
 	struct grid_layout layout;
@@ -226,7 +189,6 @@ void find_crowds(struct ui *ui);
 /* Returns a requirement that a row misses, or NULL. */
 const struct missed *finding_of_row(const struct ui *ui, const struct replica_row *row);
 bool needs_several_replicas(const struct ui *ui, uint32_t service);
-bool has_one_replica(const struct model *m, uint32_t service);
 /* Returns whether a row misses a requirement, or has too many voters in one domain. */
 bool is_misplaced_row(const struct ui *ui, uint32_t row);
 /* The same, or it has the only copy of its data. In quiz mode, no row is either. */
@@ -266,39 +228,26 @@ enum text_style add_verdict(struct strbuf *sb, const struct ui *ui, const struct
                             enum verdict_column column, int cells);
 /* The same for what a step would do. Without any cells, it is a sign. */
 enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
-                                   const struct shown_line *line, const struct grid_forecast *f,
+                                   const struct shown_line *line, const struct cached_forecast *f,
                                    int cells);
 /* Returns the state of a line after a step, with the effects that the matrix is set to. */
-struct fate future_of_line(const struct ui *ui, const struct shown_line *line,
-                           const struct grid_forecast *f);
+struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,
+                           const struct cached_forecast *f);
 const char *sign_of_condition(const struct ui *ui, enum condition c);
 /* Adds "If zone-a fails", or a shorter wording that fits. */
 void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells);
 
-/* ---- known_forecasts.c ---- */
-
-#define SELECTION NO_PLACE /* as the place of a forecast: the selected step */
-
-void merge_fate(struct fate *sum, const struct fate *part);
-uint64_t forecast_key(const struct ui *ui, place_id p);
-/* Returns whether the selected step is neither typed nor a heal. */
-bool selects_failure(const struct ui *ui);
-/* Returns the forecast for a place or for SELECTION, even in quiz mode, or NULL. */
-const struct grid_forecast *known_forecast(const struct ui *ui, place_id p);
-/* Return NULL if it isn't known yet, or if there is nothing that could fail. */
-const struct grid_forecast *forecast_of_place(const struct ui *ui, place_id p);
-const struct grid_forecast *forecast_of_selection(const struct ui *ui);
-static inline const uint32_t *harmed_services(const struct replicas *v,
-                                              const struct grid_forecast *f)
-{
-	return f->services[v->has_fold];
-}
-
 /* ---- grid_forecasts.c ---- */
 
-/* Computes those on the screen. Returns whether there is more to do. */
-bool compute_grid_forecasts(struct ui *ui, uint32_t *budget);
-void forget_grid_forecasts(struct grid_forecasts *fs);
+/* Return the requests for the failure of a place, and for the selected step with its answer. */
+struct forecast_request request_for_place(const struct ui *ui, place_id p);
+struct forecast_request request_for_selection(const struct ui *ui);
+/* Return NULL if it isn't known yet, or if there is nothing that could fail. */
+const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p);
+const struct cached_forecast *forecast_of_selection(const struct ui *ui);
+/* If services with one replica share a line, they only count in ROW_SINGLES. */
+uint32_t count_harmed_services(const struct ui *ui, const struct cached_forecast *f,
+                               enum harm_row harm);
 
 /* ---- cells.c ---- */
 

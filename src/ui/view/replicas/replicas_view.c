@@ -165,7 +165,7 @@ static void prepare_grid(struct ui *ui, struct rect r)
 		choose_lines(ui, room);
 	list_resize(&v->list, v->lines.len, count_page_lines(ui, r));
 	settle_cursor(ui, is_new);
-	outlook_set_step(ui, ui->outlook.typed);
+	selected_step_set(ui, ui->step.typed);
 	lay_out_grid(ui, r);
 	v->is_outdated = false;
 }
@@ -183,6 +183,36 @@ void replicas_write_pane(struct ui *ui)
 		v->pane_top = 0;
 	else if (v->pane_top > v->pane.all.len - (size_t)pane.h)
 		v->pane_top = v->pane.all.len - (size_t)pane.h;
+}
+
+/* Asks about the selected step, and about the failure of each place on the screen. */
+static bool compute_grid_forecasts(struct ui *ui, uint32_t *budget)
+{
+	struct replicas *v = REPLICAS(ui);
+	CLEANUP(vec_release) forecast_requests requests = {0};
+	CLEANUP(vec_release) place_list places = {0};
+	const size_t nknown = ui->forecasts.known.len;
+
+	if (ui->forecasts_hidden)
+		return false;
+	ARRAY_EACH(footer, v->layout.footers, v->layout.nfooters) {
+		CLEANUP(vec_release) header_spans headers = {0};
+
+		list_headers(ui, footer->band, &headers);
+		VEC_EACH(h, &headers)
+			vec_push(&places, h->d);
+	}
+	list_shown_shared(ui, &places);
+	vec_push(&places, first_breaking_place(ui));
+	if (has_selected_step(ui))
+		vec_push(&requests, request_for_selection(ui));
+	VEC_EACH(p, &places)
+		if (*p != NO_PLACE && can_fail(ui, *p))
+			vec_push(&requests, request_for_place(ui, *p));
+	const bool more = forecasts_work(ui, requests.at, requests.len, budget);
+
+	v->is_outdated |= ui->forecasts.known.len > nknown;
+	return more;
 }
 
 /* The rows come first, then the problems, then the forecasts. A result can move the cursor. */

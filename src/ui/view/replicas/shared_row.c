@@ -8,7 +8,7 @@ static enum text_style add_shared_entry(struct strbuf *name, struct strbuf *labe
                                         const struct ui *ui, place_id p)
 {
 	const struct domain_status status = domain_status_of(ui, p);
-	const struct grid_forecast *f = forecast_of_place(ui, p);
+	const struct cached_forecast *f = forecast_of_place(ui, p);
 
 	sb_add(name, ui_is_marked(ui, p) ? glyph(ui->ascii, GLYPH_MARKED) : "");
 	sb_add_place_and_kind(name, ui->m, p);
@@ -16,11 +16,11 @@ static enum text_style add_shared_entry(struct strbuf *name, struct strbuf *labe
 		sb_addf(label, " %s ", domain_status_look(&status)->word);
 		return domain_status_look(&status)->ink;
 	}
-	if (!f || !f->services[0][ROW_STOP]) {
+	if (!f || !f->damaged.all.count[DAMAGE_STOP]) {
 		sb_add(label, mark_after_name(ui, p));
 		return INK_AT_RISK;
 	}
-	sb_addf(label, "would stop %u", f->services[0][ROW_STOP]);
+	sb_addf(label, "would stop %u", f->damaged.all.count[DAMAGE_STOP]);
 	return INK_STOPS;
 }
 

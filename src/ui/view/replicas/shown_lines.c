@@ -353,8 +353,8 @@ const struct shown_line *prepare_line(struct ui *ui, size_t at)
 		if (v->has_namespaces)
 			hide_elected_leader(ui, line);
 	}
-	if (ui->impacts.slower)
-		line->slower = impacts_slower_shard(ui, row_of_line(v, line)->first).longer;
+	if (ui->present.slower)
+		line->slower = present_slower_shard(ui, row_of_line(v, line)->first).longer;
 	return line;
 }
 

@@ -37,7 +37,6 @@ static void find_bands(struct replicas *v, const struct model *m)
 static void forget_table(struct replicas *v)
 {
 	release_lines(v);
-	forget_grid_forecasts(&v->forecasts);
 	replica_table_release(&v->table);
 	free_all(v->strains, v->sides, v->crowds, v->findings);
 	v->findings = NULL;
@@ -77,7 +76,7 @@ static uint8_t *find_strains(const struct ui *ui)
 	size_t nslow;
 	const struct slow_mark *slow = state_slow_marks(ui->state, &nslow);
 
-	if (!nslow && !ui->impacts.overloads)
+	if (!nslow && !ui->present.overloads)
 		return NULL;
 	uint8_t *strains = xcalloc(m->ndomains, sizeof(*strains));
 
@@ -89,7 +88,7 @@ static uint8_t *find_strains(const struct ui *ui)
 			memset(strains + *d, STRAIN_SLOW, m->domains[*d].end - *d);
 	}
 	for (domain_id d = 0; d < m->ndomains; d++) {
-		if (ui->impacts.overloads && *ui->impacts.overloads[d])
+		if (ui->present.overloads && *ui->present.overloads[d])
 			strains[d] = STRAIN_OVERLOADED;
 		if (state_gone(ui->state, d))
 			strains[d] = STRAIN_NONE;
@@ -102,6 +101,8 @@ static void begin_table(struct ui *ui)
 	struct replicas *v = REPLICAS(ui);
 
 	forget_table(v);
+	if (!v->is_picture)
+		forecasts_forget(ui);
 	v->version = state_version(ui->state) + 1;
 	v->strains = find_strains(ui);
 	v->sides = find_partition_sides(ui->state, NULL, 0);

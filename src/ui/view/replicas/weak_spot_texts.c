@@ -29,11 +29,11 @@ static void add_crowd(struct strbuf *sb, const struct ui *ui, uint32_t shard,
 static void add_consequence(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
                             const struct missed *m)
 {
-	const struct grid_forecast *f = m->nplaces == 1 ? forecast_of_place(ui, m->places[0]) : NULL;
+	const struct cached_forecast *f = m->nplaces == 1 ? forecast_of_place(ui, m->places[0]) : NULL;
 
 	if (!f || !all_is_up(ui))
 		return;
-	const struct fate then = future_of_line(ui, line, f);
+	const struct service_condition then = future_of_line(ui, line, f).then;
 
 	if (!is_problem(then.worst))
 		return;

@@ -58,20 +58,6 @@ void find_crowds(struct ui *ui)
 	}
 }
 
-/* A replica that is a whole zone or region is more than one machine. */
-static bool is_on_one_machine(const struct model *m, uint32_t shard)
-{
-	return shard_size(m, shard) == 1 && !has_children(m, shard_places(m, shard)[0]) &&
-	       !m->services[model_service_of(m, shard)].regional;
-}
-
-bool has_one_replica(const struct model *m, uint32_t service)
-{
-	const struct service *sv = &m->services[service];
-
-	return sv->nshards == 1 && is_on_one_machine(m, sv->first_shard);
-}
-
 bool needs_several_replicas(const struct ui *ui, uint32_t service)
 {
 	const uint32_t shard = ui->m->services[service].first_shard;

@@ -8,10 +8,10 @@
 bool why_find_delay(struct ui *ui, uint32_t shard, place_id p, struct shard_failure *ret)
 {
 	*ret = (struct shard_failure){.place = p};
-	ret->before = impacts_write_time(ui, shard, state_transition(ui->state, shard));
+	ret->before = present_write_time(ui, shard, state_transition(ui->state, shard));
 	if (ret->before == DURATION_NONE)
 		return false;
-	ret->after = impacts_write_time(ui, shard, evaluate_if_killed(ui->state, shard, p));
+	ret->after = present_write_time(ui, shard, evaluate_if_killed(ui->state, shard, p));
 	ret->severity = ret->after;
 	return ret->after != DURATION_NONE && ret->after != ret->before;
 }

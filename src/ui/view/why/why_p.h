@@ -70,9 +70,6 @@ struct why {
 	/* the selected domain; the following members are for this place and version */
 	place_id place;
 	uint64_t place_version;
-	struct answer_form if_killed; /* the rows for `if_killed_of`, a hash of the state and places */
-	uint64_t if_killed_of;
-	struct preview drain;    /* forecast for draining the domain */
 	uint32_t next_shard;     /* progress through the order of shards, for `sides` and `slowest` */
 	struct side_tally { uint32_t n, first; } sides[SIDES];
 	uint32_t ndelayed;       /* number of shards whose write latency changes if the domain fails */
@@ -114,9 +111,6 @@ bool why_work_place(struct ui *ui, place_id p, uint32_t *budget);
 
 /* Add violated requirements with reasons and help (why_requirements.c). */
 void why_write_missed_of_shard(struct ui *ui, uint32_t shard, int width);
-
-/* Forecasts for all marked domains, as the background query of the panel. */
-confined_work why_query_marked;
 
 /* Add the details of a shard or a place. */
 void why_write_shard(struct ui *ui, uint32_t shard, int width);

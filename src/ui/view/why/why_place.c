@@ -40,11 +40,11 @@ void why_write_action(struct ui *ui, enum text_style ink, int width, const char 
  * Writes "If it fails: 3 shards stop". `marked`: number of marked domains, or 0 for a single place.
  * `i` is NULL while the forecast isn't known.
  */
-static void why_write_forecast(struct ui *ui, enum mark mark, size_t marked, const struct impact *i,
+static void why_write_forecast(struct ui *ui, enum mark mark, size_t marked, const struct forecast_total *i,
                                int width)
 {
 	const bool fails = mark == MARK_KILLED;
-	const enum condition c = i ? condition_of_failure(i) : CONDITION_RUNNING;
+	const enum condition c = i ? condition_of_total(i) : CONDITION_RUNNING;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (marked > 1)
@@ -56,44 +56,46 @@ static void why_write_forecast(struct ui *ui, enum mark mark, size_t marked, con
 		sb_add_hurt_shards(&text, ui->m, i, UI_MAX_W);
 	else
 		sb_add(&text, glyph(ui->ascii, GLYPH_PENDING));
-	why_write_wrapped(ui, is_problem(c) ? ink_of_forecast(c) : INK_PLAIN, width, sb_text(&text));
+	why_write_wrapped(ui, is_problem(c) ? style_of_forecast(c) : INK_PLAIN, width, sb_text(&text));
 }
 
-/* Adds the rows that `can` has for killing these places. */
-static void add_rows_if_killed(struct answer_form *a, const struct ui *ui, const place_id *places,
-                               uint32_t n)
+/* Adds the rows that `can` has for the step. */
+static void add_affected_rows(struct answer_form *a, const struct ui *ui, const struct forecast *f)
 {
 	CLEANUP(free_pointer) bool *is_affected = xcalloc(ui->m->nshards + 1ul, sizeof(*is_affected));
-	struct state *then = state_clone(ui->state);
-	struct outcome_table t;
+	CLEANUP(outcome_table_release) struct outcome_table t;
 	size_t naffected;
-
-	state_step_on(then, VERB_KILL, places, n);
-	const uint32_t *affected = state_affected(then, &naffected);
+	const uint32_t *affected = state_affected(f->then, &naffected);
 
 	ARRAY_EACH(shard, affected, naffected)
 		is_affected[*shard] = true;
-	outcome_table_init(&t, &(struct outcome_source){.state = then, .only = is_affected});
+	outcome_table_init(&t, &(struct outcome_source){.state = f->then, .only = is_affected});
 	answer_add_outcome_rows(a, &t, TENSE_THEN, DETAIL_DECISIVE);
-	outcome_table_release(&t);
-	state_free(then);
 }
 
-static void write_rows_if_killed(struct ui *ui, const place_id *places, uint32_t n, int width)
+static struct forecast_request request_rows(enum forecast_subject subject, place_id p)
 {
-	struct why *w = WHY(ui);
-	const uint64_t subject = hash_mix(hash_bytes(places, n * sizeof(*places)) +
-	                                  state_version(ui->state));
+	return (struct forecast_request){.subject = subject, .place = p, .explain = add_affected_rows};
+}
 
-	if (outlook_is_large(ui) || ui->forecasts_hidden)
-		return;
-	if (w->if_killed_of != subject) {
-		answer_release(&w->if_killed);
-		w->if_killed.model = ui->m;
-		w->if_killed_of = subject;
-		add_rows_if_killed(&w->if_killed, ui, places, n);
-	}
-	why_write_answer(ui, &w->if_killed, 2, width);
+static void write_affected_rows(struct ui *ui, const struct cached_forecast *f, int width)
+{
+	if (f && !ui->forecasts_hidden) /* the layout only sorts its lines */
+		why_write_answer(ui, (struct answer_form *)&f->answer, 2, width);
+}
+
+/* Computes the forecasts that have rows, if the panel is on the screen. */
+static bool work_on_rows(struct ui *ui, place_id p, uint32_t *budget)
+{
+	const struct forecast_request requests[] = {
+		request_rows(IF_PLACE_FAILS, p),
+		request_rows(IF_MARKED_FAIL, NO_PLACE),
+		{.subject = IF_MARKED_ARE_DRAINED},
+	};
+
+	if (!layout_has(&ui->layout, VIEW_WHY))
+		return false;
+	return forecasts_work(ui, requests, ui->marked.len ? COUNT_OF(requests) : 1, budget);
 }
 
 /* ---- replication traffic, and what it costs ---- */
@@ -232,16 +234,15 @@ bool why_work_place(struct ui *ui, place_id p, uint32_t *budget)
 {
 	struct why *w = WHY(ui);
 
-	if (impacts_work_place(ui, p, budget) || !shards_are_ordered(ui))
+	if (forecasts_work_on_total(ui, p, MARK_KILLED, budget) || !shards_are_ordered(ui))
 		return true;
 	if (!why_knows_place(ui, p)) {
 		w->place = p;
 		w->place_version = state_version(ui->state);
-		w->drain = (struct preview){.cursor = 0};
 		w->next_shard = w->ndelayed = 0;
 		memset(w->sides, 0, sizeof(w->sides));
 	}
-	if (preview_work(ui, p, MARK_DRAINED, &w->drain, budget))
+	if (forecasts_work_on_total(ui, p, MARK_DRAINED, budget) || work_on_rows(ui, p, budget))
 		return true;
 	for (; w->next_shard < ui->m->nshards && *budget; w->next_shard++) {
 		uint32_t shard = shards_in_order(ui, w->next_shard);
@@ -291,55 +292,34 @@ static void why_write_sides(struct ui *ui, place_id p, int width)
 
 /* ---- marked domains ---- */
 
-static const struct { enum verb verb; enum mark mark; } forecast_actions[] = {
-	{VERB_KILL, MARK_KILLED}, {VERB_DRAIN, MARK_DRAINED},
-};
-
-/*
- * Writes a row for each action, with its struct impact on all marked domains. Leaves out those that
- * it wouldn't change, as the keys do.
- */
-int why_query_marked(void *context, FILE *out)
+static bool changes_marked(const struct ui *ui, enum verb verb)
 {
-	const struct ui *ui = context;
-	struct step step = {xcalloc(ui->marked.len + 1, sizeof(*step.actions)), 0};
+	VEC_EACH(p, &ui->marked) {
+		const struct action a = action_on(verb, *p, NO_PLACE);
 
-	for (size_t i = 0; i < COUNT_OF(forecast_actions); i++) {
-		struct step_delta delta = {.took.known = false};
-
-		step.nactions = 0;
-		for (size_t k = 0; k < ui->marked.len; k++) {
-			struct action a = action_on(forecast_actions[i].verb, ui->marked.at[k], NO_PLACE);
-
-			if (state_predict_effect(ui->state, &a) == EFFECT_DONE)
-				step.actions[step.nactions++] = a;
-		}
-		if (step.nactions) {
-			state_step(ui->state, &step, NULL);
-			state_last_delta(ui->state, &delta);
-			state_undo(ui->state);
-		}
-		query_write_row(out, &delta.took, sizeof(delta.took), NULL, 0);
+		if (state_predict_effect(ui->state, &a) == EFFECT_DONE)
+			return true;
 	}
-	free(step.actions);
-	return 0;
+	return false;
 }
 
 static void why_write_marked(struct ui *ui, int width)
 {
-	const struct background_query *q = view_query(ui, VIEW_WHY);
-
-	for (size_t i = 0; i < COUNT_OF(forecast_actions) && ui->marked.len; i++) {
-		const struct impact *impact = q && i < q->rows.len ? query_record(q, i) : NULL;
-
-		if (!impact || impact->known)
-			why_write_forecast(ui, forecast_actions[i].mark, ui->marked.len, impact, width);
-		else if (forecast_actions[i].verb == VERB_KILL)
-			why_write_action(ui, INK_STRONG, width, "All marked domains are killed.", "restore",
-			                 "bring them back");
-		if (impact && impact->known && forecast_actions[i].verb == VERB_KILL)
-			write_rows_if_killed(ui, ui->marked.at, (uint32_t)ui->marked.len, width);
+	if (!ui->marked.len)
+		return;
+	if (!changes_marked(ui, VERB_KILL)) {
+		why_write_action(ui, INK_STRONG, width, "All marked domains are killed.", "restore",
+		                 "bring them back");
+		return;
 	}
+	const struct cached_forecast *f = known_forecast(ui, request_rows(IF_MARKED_FAIL, NO_PLACE));
+
+	why_write_forecast(ui, MARK_KILLED, ui->marked.len, f ? &f->total : NULL, width);
+	write_affected_rows(ui, f, width);
+	if (!changes_marked(ui, VERB_DRAIN))
+		return;
+	f = known_forecast(ui, (struct forecast_request){.subject = IF_MARKED_ARE_DRAINED});
+	why_write_forecast(ui, MARK_DRAINED, ui->marked.len, f ? &f->total : NULL, width);
 }
 
 /* ---- status and partitions ---- */
@@ -370,16 +350,16 @@ static void add_partitions_of(struct strbuf *sb, const struct ui *ui, place_id p
  */
 static void write_partitions(struct ui *ui, place_id p, int width)
 {
-	const struct impacts *im = &ui->impacts;
+	const struct present *present = &ui->present;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	add_partitions_of(&text, ui, p, true);
 	for (domain_id d = p; p < ui->m->ndomains && d != ROOT; d = ui->m->domains[d].parent) {
 		if (d != p)
 			add_partitions_of(&text, ui, d, false);
-		for (size_t i = 0; i < im->members.len; i++)
-			if (im->members.at[i].member == d)
-				add_partitions_of(&text, ui, ui->m->ndomains + im->members.at[i].shared, false);
+		for (size_t i = 0; i < present->members.len; i++)
+			if (present->members.at[i].member == d)
+				add_partitions_of(&text, ui, ui->m->ndomains + present->members.at[i].shared, false);
 	}
 	if (text.len)
 		why_write_wrapped(ui, INK_CUT, width, sb_text(&text));
@@ -407,8 +387,6 @@ static void write_place_status(struct ui *ui, place_id p, int width)
 
 static void write_place_forecasts(struct ui *ui, place_id p, int width)
 {
-	const struct preview *drain = &WHY(ui)->drain;
-	bool mine = why_knows_place(ui, p);
 	enum mark mark = domain_status_of(ui, p).mark;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
@@ -424,23 +402,22 @@ static void write_place_forecasts(struct ui *ui, place_id p, int width)
 		return;
 	}
 	if (mark != MARK_KILLED) {
-		why_write_forecast(ui, MARK_KILLED, 0, impacts_of(ui, p), width);
-		write_rows_if_killed(ui, &p, 1, width);
+		why_write_forecast(ui, MARK_KILLED, 0, known_total(ui, p, MARK_KILLED), width);
+		write_affected_rows(ui, known_forecast(ui, request_rows(IF_PLACE_FAILS, p)), width);
 	}
 	if (mark == MARK_NONE && !(p >= ui->m->ndomains && ui->m->shared[p - ui->m->ndomains].apart))
-		why_write_forecast(ui, MARK_DRAINED, 0,
-		                   mine && drain->impact.known ? &drain->impact : NULL, width);
+		why_write_forecast(ui, MARK_DRAINED, 0, known_total(ui, p, MARK_DRAINED), width);
 }
 
 static void write_shared_domains(struct ui *ui, place_id p, int width)
 {
-	const struct impacts *im = &ui->impacts;
+	const struct present *present = &ui->present;
 
-	for (size_t i = 0; i < im->members.len; i++) {
-		const struct shared *sh = &ui->m->shared[im->members.at[i].shared];
+	for (size_t i = 0; i < present->members.len; i++) {
+		const struct shared *sh = &ui->m->shared[present->members.at[i].shared];
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		if (im->members.at[i].member != p)
+		if (present->members.at[i].member != p)
 			continue;
 		sb_addf(&text, sh->apart ? "needs %s to reach others" : "fails with %s",
 		        str_text(ui->m->strings, sh->name));

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/leaders.h"
+#include "engine/harm.h"
 #include "words/doubt_lines.h"
 #include "words/name_words.h"
 #include "words/step_lines.h"
@@ -108,12 +109,12 @@ static bool are_failures_known(const struct ui *ui, uint32_t shard)
 static void add_harm(struct strbuf *sb, const struct ui *ui, uint32_t shard,
                      const struct shard_failure *d)
 {
-	const struct service_forecast forecast = {.trend = TREND_OTHER, .then = {
-		.worst = condition_of(d->troubles), .requests = condition_of_requests(d->troubles),
-		.data = condition_of_data(d->troubles), .rpo = d->outcome.rpo,
-		.pause = is_running(&d->outcome) ? d->outcome.rto : 0}};
+	struct service_change forecast = {
+		.then = condition_of_equal_shards(d->troubles, 1), .added = d->troubles};
 
-	sb_add_service_forecast(sb, ui->m, model_service_of(ui->m, shard), &forecast, UI_MAX_W);
+	forecast.then.rpo = d->outcome.rpo;
+	forecast.then.pause = d->outcome.rto;
+	sb_add_service_change(sb, ui->m, model_service_of(ui->m, shard), &forecast, UI_MAX_W);
 }
 
 static void write_next_failures(struct ui *ui, uint32_t shard, int width)
@@ -146,7 +147,7 @@ static void write_next_failures(struct ui *ui, uint32_t shard, int width)
 		lines_addf(ls, INK_FAINT, "  %s ", sb_text(&level));
 		lines_addf(ls, INK_PLAIN, "%s: ", sb_text(&name));
 		add_harm(&harm, ui, shard, d);
-		lines_add(ls, ink_of_forecast(condition_of(d->troubles)), sb_text(&harm));
+		lines_add(ls, style_of_forecast(condition_of(d->troubles)), sb_text(&harm));
 		if (ui_is_narrow(ui))
 			lines_wrap_last(ls, width);
 	}
@@ -347,9 +348,9 @@ static void write_remedies(struct ui *ui, uint32_t shard, int width)
 
 static void add_delay(struct answer_form *a, struct ui *ui, uint32_t shard)
 {
-	if (!ui->impacts.slower)
+	if (!ui->present.slower)
 		return;
-	const struct slower is = impacts_slower_shard(ui, shard);
+	const struct slower is = present_slower_shard(ui, shard);
 
 	if (is.longer > 0)
 		answer_add_slower(a, ui->state, model_service_of(ui->m, shard), &is);
@@ -364,7 +365,7 @@ static void write_labeled_lines(struct ui *ui, const struct outcome_table *t, ui
 	answer_add_causes(&a, t, DETAIL_ALL);
 	if (why_first_link(&root_cause, ui->state, shard))
 		answer_line(&a, LABEL_WHY, "%s", sb_text(&root_cause));
-	answer_add_ways_out(&a, t, impacts_cures(ui), DETAIL_ALL);
+	answer_add_ways_out(&a, t, present_cures(ui), DETAIL_ALL);
 	answer_add_pauses(&a, t, DETAIL_ALL);
 	add_delay(&a, ui, shard);
 	answer_remove_subjects(&a);
@@ -381,7 +382,7 @@ void why_write_shard(struct ui *ui, uint32_t shard, int width)
 	outcome_table_of_shard(
 		&t,
 		&(struct outcome_source){.state = ui->state,
-	                             .machines = ui->impacts.overloads ? ui->impacts.machines : NULL},
+	                             .machines = ui->present.overloads ? ui->present.machines : NULL},
 		shard);
 	why_begin_section(ui, WHY_SENTENCE);
 	answer_add_outcome_rows(&row, &t, TENSE_NOW, ui_is_narrow(ui) ? DETAIL_DECISIVE : DETAIL_ALL);

@@ -287,12 +287,12 @@ static void answer_step(struct ui *ui, struct why_step *w)
 	const struct state *s = w->after.state;
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(free_pointer) struct machine_load *machines = xcalloc(m->ndomains, sizeof(*machines));
-	CLEANUP(free_pointer) struct cure *cures = outlook_is_large(ui) ? NULL : find_cures(s);
+	CLEANUP(free_pointer) struct cure *cures = is_too_large_to_explain(ui) ? NULL : find_cures(s);
 	CLEANUP(outcome_table_release) struct outcome_table t;
 	struct answer_form *a = &w->answer;
 
 	if (m->knows_load)
-		loads_in(ui->impacts.loads, s, machines);
+		loads_in(ui->present.loads, s, machines);
 	outcome_table_init(&t, &(struct outcome_source){.state = s, .machines = machines});
 	a->model = m;
 	add_step_headline(a, ui, w->at, &t);

@@ -140,8 +140,6 @@ static bool compute_details(struct ui *ui, uint32_t *budget)
 	if (ui->explains_step)
 		return why_work_step(ui, budget) || problems_work(ui, budget);
 	why_release_step(ui);
-	if (ui->marked.len)
-		view_query_start(ui, VIEW_WHY);
 	if (shard != NO_SHARD ? why_work_shard(ui, shard, budget) :
 	    p != NO_PLACE && why_work_place(ui, p, budget))
 		return true;
@@ -206,11 +204,6 @@ static void init_details(struct ui *ui)
 	w->subject = (struct why_subject){.shard = NO_SHARD, .place = NO_PLACE};
 }
 
-static uint64_t why_subject_of_marked(const struct ui *ui)
-{
-	return ui->marked.len ? hash_bytes(ui->marked.at, ui->marked.len * sizeof(*ui->marked.at)) : 0;
-}
-
 static void release_details(struct ui *ui)
 {
 	struct why *w = WHY(ui);
@@ -219,7 +212,6 @@ static void release_details(struct ui *ui)
 	why_release_step(ui);
 	why_release_traffic(ui);
 	named_doubt_release(&w->doubt);
-	answer_release(&w->if_killed);
 	free_all(w->harmful.at, w->delays.at);
 }
 
@@ -232,8 +224,6 @@ const struct view why_view = {
 	.draw = draw_details,
 	.summary_rows = problems_rows,
 	.work = compute_details,
-	.query = why_query_marked,
-	.subject = why_subject_of_marked,
 	.unseen = true,
 	.place = get_details_place,
 	.enter = enter_details_line,

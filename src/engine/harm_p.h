@@ -1,6 +1,6 @@
-/* impact - counts of harmed shards, for the last step and for forecasts */
-#ifndef ENGINE_IMPACT_P_H
-#define ENGINE_IMPACT_P_H
+/* harm - counts of harmed shards, for the last step and for forecasts */
+#ifndef ENGINE_HARM_P_H
+#define ENGINE_HARM_P_H
 
 #include "engine/state_p.h"
 
@@ -20,23 +20,16 @@ struct unvisited {
 	uint32_t *writers;        /* [nservices] how many of these accept writes */
 };
 
-/* ---- impact_counts.c ---- */
-
-/* Counts `n` shards with these new troubles in `conditions`. */
-void count_condition(trouble_set found, const struct outcome *is, uint32_t n, struct impact *ret);
-
 /* ---- harm.c ---- */
 
-/* Adds `n` shards with the same pause. `shard` is the first of them. */
-void impact_add_pause(struct impact *ret, uint32_t shard, uint32_t n, duration pause);
-/* Adds the effects on the shards, and returns their new troubles. */
+/* Adds the new problems of the shards, and returns them. */
 trouble_set count_harm(struct engine *e, const struct shard_change *c,
-                       const struct passed_pause *passed, bool by_needs, struct impact *ret);
+                       const struct passed_pause *passed, struct forecast_total *ret);
 
 /* ---- last_step.c ---- */
 
 /* Adds the shards of a service that the step didn't visit, and returns their pause. */
-struct pause impact_add_unvisited(struct unvisited *u, uint32_t service, struct impact *ret);
+struct pause count_unvisited(struct unvisited *u, uint32_t service, struct forecast_total *ret);
 
 /* ---- inline, for hot loops ---- */
 
@@ -62,12 +55,6 @@ static inline bool may_harm(const struct outcome *was, const struct outcome *is,
 
 	return writes | reads | partial | (is->step_data != DATA_SAFE) | (is->data > was->data) |
 	       is->split | was->split | (is->rto != 0) | (passed->now.shared.length != 0);
-}
-
-static inline void count_status(const struct outcome *was, const struct outcome *is, uint32_t n,
-                                struct impact *ret)
-{
-	ret->worse[is->status] += is->status > was->status && is->data != DATA_LOST ? n : 0;
 }
 
 static inline struct passed_pause passed_to(const struct unvisited *u, uint32_t service)

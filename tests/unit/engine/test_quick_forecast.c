@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "analysis/forecast.h"
 #include "analysis/worst.h"
 #include "engine/repair.h"
 #include "engine/state.h"
@@ -58,11 +59,11 @@ static bool is_long_pause(const struct model *m, uint32_t shard, duration pause)
 	return pause && (pause == DURATION_NONE || (rto->set ? pause > rto->limit : pause >= 10 * 1000000));
 }
 
-/* Computes the impact by comparing the states. */
-static struct impact true_impact(const struct model *m, const struct state *now, const struct state *after, place_id p)
+/* Computes the total by comparing the states. */
+static struct forecast_total true_total(const struct model *m, const struct state *now, const struct state *after, place_id p)
 {
 	struct state *later = later_than(now);
-	struct impact n = {.known = true};
+	struct forecast_total n = {0};
 
 	for (uint32_t g = 0; g < m->nshards; g++) {
 		const struct outcome *a = state_outcome(now, g), *b = state_outcome(after, g);
@@ -73,27 +74,20 @@ static struct impact true_impact(const struct model *m, const struct state *now,
 		bool stops_writing = is_yes_or_partial(a->writes) && !is_yes_or_partial(b->writes);
 		bool stops_reading = !is_yes_or_partial(b->reads) && b->reads > a->reads; /* old reads, too */
 
-		if (inside) {
-			n.shards++;
-			n.worst_status = a->status > n.worst_status ? a->status : n.worst_status;
-			n.worst_data = a->data > n.worst_data ? a->data : n.worst_data;
-		}
-		n.writes += stops_writing;
-		n.reads += stops_reading;
-		n.writes_by_needs += stops_writing && !inside;
-		n.reads_by_needs += stops_reading && !inside;
-		n.data += a->data == DATA_SAFE && b->data != DATA_SAFE;
-		n.lost += a->data != DATA_LOST && b->data == DATA_LOST;
-		n.stops += stops_writing || stops_reading;
-		n.split += !a->split && b->split;
-		n.worse[b->status] += b->status > a->status && b->data != DATA_LOST;
+		n.shards_there += inside;
+		n.working_there += inside && a->status <= STATUS_AT_RISK;
+		n.count[DAMAGE_NO_WRITES] += stops_writing;
+		n.count[b->reads == ANSWER_STALE ? DAMAGE_STALE_READS : DAMAGE_NO_READS] += stops_reading;
+		n.count[DAMAGE_UNSAFE] += loses;
+		n.count[DAMAGE_NO_DATA] += a->data != DATA_LOST && b->data == DATA_LOST;
+		n.count[DAMAGE_STOP] += stops_writing || stops_reading;
+		n.count[DAMAGE_SPLIT] += !a->split && b->split;
 		if (b->data != DATA_LOST && (loses || (!a->split && b->split))) {
-			n.newest++;
+			n.count[DAMAGE_RECENT_WRITES]++;
 			n.rpo = duration_max(n.rpo, b->rpo);
 		}
 		if (is_long_pause(m, g, b->rto) && b->rto != state_outcome(later, g)->rto && is_yes_or_partial(a->writes) && is_yes_or_partial(b->writes)) {
-			if (!n.pauses++ || duration_max(n.pause, b->rto) != n.pause)
-				n.longest_pause_of = g;
+			n.count[DAMAGE_PAUSE]++;
 			n.pause = duration_max(n.pause, b->rto);
 		}
 	}
@@ -101,50 +95,53 @@ static struct impact true_impact(const struct model *m, const struct state *now,
 	return n;
 }
 
-static void sb_add_impact(struct strbuf *sb, const char *name, const struct impact *n)
+static void sb_add_total(struct strbuf *sb, const char *name, const struct forecast_total *n)
 {
-	sb_addf(sb, "%s: %u groups, worst now %s and %s; stops %u writing, %u reading (%u, %u by needs), endangers %u, "
-	        "loses %u; stops %u, splits %u, newest of %u (RPO %lld); %u pause, the longest is group %u for %lld\n",
-	        name, n->shards, status_names[n->worst_status], data_names[n->worst_data], n->writes,
-	        n->reads, n->writes_by_needs, n->reads_by_needs, n->data, n->lost, n->stops, n->split, n->newest,
-	        (long long)n->rpo, n->pauses, n->longest_pause_of, (long long)n->pause);
+	sb_addf(sb, "%s: %u shards there, %u work; RPO %lld, pause %lld; by enum damage:", name,
+	        n->shards_there, n->working_there, (long long)n->rpo, (long long)n->pause);
+	ARRAY_EACH(count, n->count, DAMAGES)
+		sb_addf(sb, " %u", *count);
+	sb_addc(sb, '\n');
 }
 
-static bool same_statuses_and_times(const struct impact *a, const struct impact *b)
+static bool same_damage(const struct forecast_total *a, const struct forecast_total *b)
 {
-	return !memcmp(a->worse, b->worse, sizeof(a->worse)) && a->rpo == b->rpo && a->pauses == b->pauses && a->pause == b->pause
-	       && a->longest_pause_of == b->longest_pause_of;
+	static const enum damage compared[] = {
+		DAMAGE_NO_DATA, DAMAGE_SPLIT, DAMAGE_STOP, DAMAGE_NO_WRITES, DAMAGE_NO_READS,
+		DAMAGE_STALE_READS, DAMAGE_UNSAFE, DAMAGE_RECENT_WRITES, DAMAGE_PAUSE};
+
+	ARRAY_EACH(d, compared, COUNT_OF(compared))
+		if (a->count[*d] != b->count[*d])
+			return false;
+	return a->rpo == b->rpo && a->pause == b->pause;
 }
 
-static void impact_must_be(struct random_state *w, place_id p, enum mark mark, const struct impact *expected)
+static void total_must_be(struct random_state *w, place_id p, enum mark mark, const struct forecast_total *expected)
 {
-	struct impact found = {0};
+	struct quick_forecast forecast = {0};
 	struct strbuf sb = {0};
-	uint64_t cursor = 0;
 
-	while (!found.known)
-		state_impact(w->s, p, mark, &found, &cursor, 1 + rng_below(&w->t.rng, 3));
-	if (found.shards == expected->shards && found.worst_status == expected->worst_status
-	    && found.worst_data == expected->worst_data && found.writes == expected->writes
-	    && found.writes_by_needs == expected->writes_by_needs && found.reads_by_needs == expected->reads_by_needs
-	    && found.reads == expected->reads && found.data == expected->data && found.lost == expected->lost
-	    && found.stops == expected->stops && found.split == expected->split && found.newest == expected->newest
-	    && same_statuses_and_times(&found, expected))
+	while (!forecast_place(w->s, p, mark, 1 + rng_below(&w->t.rng, 3), &forecast))
+		continue;
+	const struct forecast_total found = forecast.total;
+
+	if (found.shards_there == expected->shards_there &&
+	    found.working_there == expected->working_there && same_damage(&found, expected))
 		return;
 	sb_add_trial(&sb, &w->t);
-	sb_add_impact(&sb, "foretold", &found);
-	sb_add_impact(&sb, "happened", expected);
+	sb_add_total(&sb, "foretold", &found);
+	sb_add_total(&sb, "happened", expected);
 	fputs(sb_text(&sb), stderr);
 	sb_release(&sb);
-	fail_msg("the impact of %s %s is not what was foretold", mark == MARK_KILLED ? "killing" : "draining",
+	fail_msg("the total of %s %s is not what was foretold", mark == MARK_KILLED ? "killing" : "draining",
 	         place_name(w->t.m, p));
 }
 
 /* Compares the reported effects of a step with the states of all shards before and after it. */
-static void turn_must_be(struct random_state *w, const struct state *after, place_id p, const struct impact *expected)
+static void turn_must_be(struct random_state *w, const struct state *after, place_id p, const struct forecast_total *expected)
 {
 	struct step_delta turn;
-	uint32_t resumed = 0, rejoined = 0, at_risk = 0;
+	uint32_t resumed = 0, rejoined = 0;
 
 	state_last_delta(after, &turn);
 	for (uint32_t g = 0; g < w->t.m->nshards; g++) {
@@ -152,12 +149,8 @@ static void turn_must_be(struct random_state *w, const struct state *after, plac
 
 		resumed += !is_yes_or_partial(a->writes) && is_yes_or_partial(b->writes);
 		rejoined += a->split && !b->split;
-		at_risk += a->status != STATUS_AT_RISK && b->status == STATUS_AT_RISK;
 	}
-	if (turn.took.writes == expected->writes && turn.took.reads == expected->reads && turn.took.data == expected->data
-	    && turn.took.lost == expected->lost && turn.took.stops == expected->stops && turn.took.split == expected->split
-	    && turn.took.newest == expected->newest && turn.resumed == resumed && turn.rejoined == rejoined
-	    && turn.at_risk == at_risk && same_statuses_and_times(&turn.took, expected))
+	if (same_damage(&turn.harm, expected) && turn.resumed == resumed && turn.rejoined == rejoined)
 		return;
 	fail_msg("seed %llu: what killing %s came to is not what is told", (unsigned long long)w->t.seed,
 	         place_name(w->t.m, p));
@@ -182,19 +175,45 @@ static bool is_unsettled(const struct random_state *w)
 	return changes;
 }
 
-static void check_impact(struct random_state *w)
+/* Compares the forecast of each service with the totals of the state after the step. */
+static void services_must_be(const struct forecast *f, const struct state *after)
+{
+	const uint32_t n = engine_model(state_engine(after))->nservices;
+	CLEANUP(free_pointer) struct service_condition *all = xcalloc(n + 1ul, sizeof(*all));
+
+	find_service_conditions(after, NULL, MOMENT_OF_STEP, all);
+	ARRAY_EACH(is, all, n) {
+		const struct service_condition *told = &f->services[is - all].then;
+
+		assert_int_equal(told->worst, is->worst);
+		assert_int_equal(told->data, is->data);
+		assert_int_equal(told->stopped, is->stopped);
+		assert_int_equal(told->rpo, is->rpo);
+		if (is->worst != CONDITION_PAUSE)
+			assert_int_equal(told->nworst, is->nworst);
+		if (!is_outage(is->worst))
+			assert_int_equal(told->pause, is->pause);
+	}
+}
+
+static void check_total(struct random_state *w)
 {
 	bool unsettled = is_unsettled(w);
+	CLEANUP(forecast_release) struct forecast f;
 
+	forecast_init(&f, w->s, NULL);
 	for (place_id p = 1; p < number_of_places(w->t.m); p++) {
 		struct state *after = state_clone(w->s);
-		struct impact expected;
+		struct forecast_total expected;
 
 		step_with_action(after, VERB_KILL, p);
-		expected = true_impact(engine_model(state_engine(w->s)), w->s, after, p);
+		expected = true_total(engine_model(state_engine(w->s)), w->s, after, p);
 		turn_must_be(w, after, p, &expected);
+		forecast_failure(&f, p);
+		assert_true(same_damage(&f.total, &expected));
+		services_must_be(&f, after);
 		if (!unsettled)
-			impact_must_be(w, p, MARK_KILLED, &expected);
+			total_must_be(w, p, MARK_KILLED, &expected);
 		for (uint32_t g = 0; g < w->t.m->nshards; g++) {
 			struct outcome then =
 				*evaluate_outcome(state_engine(w->s), evaluate_if_killed(w->s, g, p));
@@ -208,10 +227,10 @@ static void check_impact(struct random_state *w)
 	}
 }
 
-static void impact__is_what_the_kill_then_does(void **state)
+static void total__is_what_the_kill_then_does(void **state)
 {
 	(void)state;
-	for_random_states(PLAY_ALL | PLAY_MEMBERS | PLAY_REPAIR, check_impact);
+	for_random_states(PLAY_ALL | PLAY_MEMBERS | PLAY_REPAIR, check_total);
 }
 
 static void check_drain(struct random_state *w)
@@ -221,18 +240,18 @@ static void check_drain(struct random_state *w)
 	for (place_id p = 1; p < number_of_places(w->t.m); p++) {
 		struct action drain = {VERB_DRAIN, p, NO_PLACE, NO_SERVICE, NO_SHARD};
 		struct state *after = state_clone(w->s);
-		struct impact expected;
+		struct forecast_total expected;
 
 		if (state_predict_effect(w->s, &drain) == EFFECT_DONE) {
 			step_with_action(after, VERB_DRAIN, p);
-			expected = true_impact(engine_model(state_engine(w->s)), w->s, after, p);
-			impact_must_be(w, p, MARK_DRAINED, &expected);
+			expected = true_total(engine_model(state_engine(w->s)), w->s, after, p);
+			total_must_be(w, p, MARK_DRAINED, &expected);
 		}
 		state_free(after);
 	}
 }
 
-static void impact__of_a_drain_is_what_the_drain_then_does(void **state)
+static void total__of_a_drain_is_what_the_drain_then_does(void **state)
 {
 	(void)state;
 	for_random_states(PLAY_ALL | PLAY_MEMBERS | PLAY_REPAIR, check_drain);
@@ -282,28 +301,30 @@ static uint32_t count_losses_if_moved(const struct state *after, uint32_t shards
 	return n;
 }
 
+static uint32_t count_broken(const struct random_state *w, const struct state *after,
+                             const struct forecast_total *total, enum target t)
+{
+	if (t == TARGET_WRITES)
+		return total->count[DAMAGE_NO_WRITES];
+	if (t == TARGET_READS)
+		return count_unreadable(total) - count_old_reads(w->s, after, w->t.m->nshards);
+	return total->count[DAMAGE_UNSAFE] + count_losses_if_moved(after, w->t.m->nshards);
+}
+
 static void compare_worst(struct random_state *w, const struct worst *worst, place_id p)
 {
 	struct state *after = state_clone(w->s);
-	struct impact happened, foretold = {0};
-	uint64_t cursor = 0;
 
 	step_with_action(after, VERB_KILL, p);
-	happened = true_impact(engine_model(state_engine(w->s)), w->s, after, p);
-	while (!foretold.known)
-		state_impact(w->s, p, MARK_KILLED, &foretold, &cursor, UINT32_MAX);
-	foretold.reads -= count_old_reads(w->s, after, w->t.m->nshards);
-	happened.reads -= count_old_reads(w->s, after, w->t.m->nshards);
-	foretold.data += count_losses_if_moved(after, w->t.m->nshards);
-	happened.data += count_losses_if_moved(after, w->t.m->nshards);
+	const struct forecast_total happened = true_total(engine_model(state_engine(w->s)), w->s, after, p);
+	const struct forecast_total foretold = total_if_marked(w->s, p, MARK_KILLED);
+
 	for (enum target t = 0; t < TARGETS; t++) {
 		uint64_t found = shards_broken_by(&worst->of[t], p);
 
 		assert_true(worst->of[t].proven);
-		worst_must_be(w, p, "impact", t, found,
-		              t == TARGET_WRITES ? foretold.writes : t == TARGET_READS ? foretold.reads : foretold.data);
-		worst_must_be(w, p, "whatif", t, found,
-		              t == TARGET_WRITES ? happened.writes : t == TARGET_READS ? happened.reads : happened.data);
+		worst_must_be(w, p, "its total", t, found, count_broken(w, after, &foretold, t));
+		worst_must_be(w, p, "whatif", t, found, count_broken(w, after, &happened, t));
 	}
 	state_free(after);
 }
@@ -429,8 +450,8 @@ int main(void)
 	keep_memory();
 
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(impact__is_what_the_kill_then_does),
-		cmocka_unit_test(impact__of_a_drain_is_what_the_drain_then_does),
+		cmocka_unit_test(total__is_what_the_kill_then_does),
+		cmocka_unit_test(total__of_a_drain_is_what_the_drain_then_does),
 		cmocka_unit_test(worst__of_one_domain_is_what_its_death_does),
 		cmocka_unit_test(missing_room__is_what_a_repair_lacks),
 	};

@@ -1,0 +1,327 @@
+/* forecasts - computes forecasts between events, or in a child process, and keeps them */
+#include "ui/core/core_p.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define MAX_UNUSED 300 /* forecasts that are kept besides the requested ones */
+
+enum { SHARDS_IN_FRAME = 5000, SERVICES_IN_FRAME = 500 };
+
+bool is_too_large_for_frame(const struct ui *ui)
+{
+	return ui->m->nshards > SHARDS_IN_FRAME || ui->m->nservices > SERVICES_IN_FRAME;
+}
+
+/* ---- following the state ---- */
+
+void forecasts_forget(struct ui *ui)
+{
+	struct forecast_cache *cache = &ui->forecasts;
+
+	VEC_EACH(f, &cache->known) {
+		free(f->changes);
+		answer_release(&f->answer);
+	}
+	vec_clear(&cache->known);
+	background_query_end(&cache->query);
+	cache->why_not = NULL;
+}
+
+void forecasts_release(struct ui *ui)
+{
+	struct forecast_cache *cache = &ui->forecasts;
+
+	forecasts_forget(ui);
+	free_all(cache->totals[MARK_DRAINED], cache->totals[MARK_KILLED], cache->known.at,
+	         cache->asked.at, cache->asked_keys.at);
+}
+
+void forecasts_update(struct ui *ui)
+{
+	if (ui->forecasts.version == state_version(ui->state))
+		return;
+	forecasts_release(ui);
+	ui->forecasts = (struct forecast_cache){.version = state_version(ui->state)};
+}
+
+/* ---- totals of places ---- */
+
+/* The engine works in batches of this size, because the last one may need less than its budget. */
+#define BATCH 256u
+
+bool forecasts_work_on_total(struct ui *ui, place_id p, enum mark mark, uint32_t *budget)
+{
+	struct forecast_cache *cache = &ui->forecasts;
+
+	if (!cache->totals[mark])
+		cache->totals[mark] = xcalloc(ui->m->ndomains + ui->m->nshared, sizeof(**cache->totals));
+	struct quick_forecast *f = &cache->totals[mark][p];
+
+	while (!f->is_complete && *budget) {
+		const uint32_t seen = f->total.shards_there;
+		uint32_t batch = MIN(*budget, BATCH);
+
+		if (forecast_place(ui->state, p, mark, batch, f))
+			batch = MIN(batch, f->total.shards_there - seen + 1);
+		*budget -= batch;
+	}
+	return !f->is_complete;
+}
+
+const struct forecast_total *known_total(const struct ui *ui, place_id p, enum mark mark)
+{
+	const struct quick_forecast *all = ui->forecasts.totals[mark];
+
+	if (!all || !all[p].is_complete)
+		return NULL;
+	return &all[p].total;
+}
+
+/* ---- one forecast ---- */
+
+typedef VEC(struct action) requested_actions;
+
+static bool is_typed(const struct ui *ui, const struct forecast_request *request)
+{
+	return request->subject == IF_STEP_IS_TAKEN && ui->step.typed;
+}
+
+static void list_actions(const struct ui *ui, const struct forecast_request *request,
+                         requested_actions *ret)
+{
+	switch (request->subject) {
+	case IF_PLACE_FAILS:
+		vec_push(ret, action_on(VERB_KILL, request->place, NO_PLACE));
+		break;
+	case IF_STEP_IS_TAKEN:
+		VEC_EACH(a, &ui->step.actions)
+			vec_push(ret, *a);
+		break;
+	case IF_SELECTION_IS_DRAINED:
+		VEC_EACH(a, &ui->step.actions)
+			vec_push(ret, action_on(VERB_DRAIN, a->place, NO_PLACE));
+		break;
+	case IF_MARKED_FAIL:
+		VEC_EACH(p, &ui->marked)
+			vec_push(ret, action_on(VERB_KILL, *p, NO_PLACE));
+		break;
+	case IF_MARKED_ARE_DRAINED:
+		VEC_EACH(p, &ui->marked)
+			vec_push(ret, action_on(VERB_DRAIN, *p, NO_PLACE));
+		break;
+	}
+}
+
+/* Returns a hash of the steps, and of what is wanted about them. */
+static uint64_t key_of_request(const struct ui *ui, const struct forecast_request *request)
+{
+	CLEANUP(vec_release) requested_actions actions = {0};
+	uint64_t key = hash_mix(hash_mix((uintptr_t)request->rows + 1) + (uintptr_t)request->explain);
+
+	if (is_typed(ui, request))
+		return key ^ hash_bytes(ui->step.typed, strlen(ui->step.typed));
+	list_actions(ui, request, &actions);
+	VEC_EACH(a, &actions)
+		key = hash_mix(key ^ hash_pair(a->place, a->verb));
+	return key;
+}
+
+const struct cached_forecast *known_forecast(const struct ui *ui, struct forecast_request request)
+{
+	const uint64_t key = key_of_request(ui, &request);
+
+	VEC_EACH(f, &ui->forecasts.known)
+		if (f->key == key)
+			return f;
+	return NULL;
+}
+
+static void merge_rows(const struct forecast *f, const struct replica_table *rows,
+                       struct service_change *ret)
+{
+	for (uint32_t shard = 0; shard < rows->model->nshards; shard++) {
+		const struct service_change *change = change_of_shard(f, shard);
+
+		if (change)
+			merge_change(&ret[rows->row_of[shard]], change);
+	}
+}
+
+static struct cached_forecast answer_request(const struct ui *ui, struct forecast *f,
+                                             const struct forecast_request *request)
+{
+	CLEANUP(vec_release) requested_actions actions = {0};
+
+	list_actions(ui, request, &actions);
+	if (is_typed(ui, request))
+		forecast_steps(f, ui->step.steps.at, ui->step.steps.len);
+	else
+		forecast_steps(f, &(struct step){actions.at, (uint32_t)actions.len}, 1);
+	struct cached_forecast result = {
+		.key = key_of_request(ui, request),
+		.total = f->total,
+		.damaged = count_damaged_services(f),
+		.nchanges = request->rows ? request->rows->rows.len : ui->m->nservices,
+		.answer.model = engine_model(state_engine(f->then)),
+	};
+
+	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
+	if (request->rows)
+		merge_rows(f, request->rows, result.changes);
+	else
+		memcpy(result.changes, f->services, result.nchanges * sizeof(*result.changes));
+	if (request->explain)
+		request->explain(&result.answer, ui, f);
+	result.answer.model = ui->m;
+	return result;
+}
+
+/* ---- in a child process: a row has the struct, its changes and its answer ---- */
+
+static int write_forecasts(void *context, FILE *out)
+{
+	const struct ui *ui = context;
+	CLEANUP(forecast_release) struct forecast f;
+
+	forecast_init(&f, ui->state, ui->present.loads);
+	VEC_EACH(request, &ui->forecasts.asked) {
+		struct cached_forecast result = answer_request(ui, &f, request);
+		CLEANUP(sb_release) struct strbuf bytes = {0};
+
+		sb_addn(&bytes, (const char *)&result, sizeof(result));
+		sb_addn(&bytes, (const char *)result.changes, result.nchanges * sizeof(*result.changes));
+		pack_answer(&bytes, &result.answer);
+		query_write_row(out, bytes.text, bytes.len, NULL, 0);
+		fflush(out);
+		free(result.changes);
+		answer_release(&result.answer);
+	}
+	return 0;
+}
+
+static struct cached_forecast unpack_forecast(const struct ui *ui, const char *bytes)
+{
+	struct cached_forecast result;
+
+	memcpy(&result, bytes, sizeof(result));
+	const size_t size = result.nchanges * sizeof(*result.changes);
+
+	result.changes = xmalloc(size + 1);
+	memcpy(result.changes, bytes + sizeof(result), size);
+	result.answer = (struct answer_form){.model = ui->m};
+	unpack_answer(bytes + sizeof(result) + size, &result.answer);
+	return result;
+}
+
+static bool is_being_computed(const struct ui *ui, const struct forecast_request *request)
+{
+	const uint64_t key = key_of_request(ui, request);
+
+	if (!ui->forecasts.query.working)
+		return false;
+	VEC_EACH(asked, &ui->forecasts.asked_keys)
+		if (*asked == key)
+			return true;
+	return false;
+}
+
+static void ask_child(struct ui *ui, const forecast_requests *missing)
+{
+	struct forecast_cache *cache = &ui->forecasts;
+
+	if (!is_being_computed(ui, &missing->at[0])) {
+		vec_clear(&cache->asked);
+		vec_clear(&cache->asked_keys);
+		VEC_EACH(request, missing) {
+			vec_push(&cache->asked, *request);
+			vec_push(&cache->asked_keys, key_of_request(ui, request));
+		}
+		cache->ntaken = 0;
+		background_query_start(ui, &cache->query, NULL, write_forecasts);
+	}
+	const bool has_ended = !background_query_wait(&cache->query, CHILD_WAIT_MS);
+
+	for (; cache->ntaken < cache->query.rows.len; cache->ntaken++)
+		vec_push(&cache->known, unpack_forecast(ui, query_record(&cache->query, cache->ntaken)));
+	if (has_ended && !cache->ntaken)
+		cache->why_not = cache->query.why ? cache->query.why : "there was no answer";
+}
+
+/* ---- those that are missing ---- */
+
+static void compute_here(struct ui *ui, const forecast_requests *missing, uint32_t *budget)
+{
+	const uint32_t cost = ui->m->nshards + 8 * ui->m->nservices + ui->m->ndomains / 8;
+	CLEANUP(forecast_release) struct forecast f;
+
+	forecast_init(&f, ui->state, ui->present.loads);
+	VEC_EACH(request, missing) {
+		if (!*budget)
+			break;
+		if (known_forecast(ui, *request))
+			continue;
+		const struct cached_forecast result = answer_request(ui, &f, request);
+
+		vec_push(&ui->forecasts.known, result);
+		*budget -= MIN(cost, *budget);
+	}
+}
+
+bool forecasts_work(struct ui *ui, const struct forecast_request *requests, size_t n,
+                    uint32_t *budget)
+{
+	CLEANUP(vec_release) forecast_requests missing = {0};
+
+	for (size_t i = 0; i < n; i++)
+		if (!known_forecast(ui, requests[i]))
+			vec_push(&missing, requests[i]);
+	if (!missing.len || ui->forecasts.why_not)
+		return false;
+	if (ui->forecasts.known.len > MAX_UNUSED + n)
+		forecasts_forget(ui);
+	else if (!is_too_large_for_frame(ui))
+		compute_here(ui, &missing, budget);
+	else if (must_wait(ui, UINT64_MAX, *budget))
+		return false;
+	else
+		ask_child(ui, &missing);
+	return true;
+}
+
+/* ---- the selected step ---- */
+
+const struct service_change *known_changes(const struct ui *ui, enum forecast_subject subject)
+{
+	if (!has_selected_step(ui))
+		return NULL;
+	if (subject == IF_SELECTION_IS_DRAINED && !selects_failure(ui))
+		return NULL;
+	const struct cached_forecast *f =
+		known_forecast(ui, (struct forecast_request){.subject = subject});
+
+	return f ? f->changes : NULL;
+}
+
+bool awaits_selection_forecast(const struct ui *ui)
+{
+	const bool is_shown = ui->layout.table.h || ui->open == VIEW_RANKING;
+
+	if (!is_shown || !has_selected_step(ui) || ui->forecasts.why_not)
+		return false;
+	if (!known_changes(ui, IF_STEP_IS_TAKEN))
+		return true;
+	return selects_failure(ui) && !known_changes(ui, IF_SELECTION_IS_DRAINED);
+}
+
+bool forecasts_work_on_selection(struct ui *ui, uint32_t *budget)
+{
+	static const struct forecast_request both[] = {
+		{.subject = IF_STEP_IS_TAKEN}, {.subject = IF_SELECTION_IS_DRAINED}};
+
+	if (!awaits_selection_forecast(ui))
+		return false;
+	if (!forecasts_work(ui, both, selects_failure(ui) ? 2 : 1, budget))
+		return false;
+	return awaits_selection_forecast(ui);
+}
