@@ -152,7 +152,8 @@ static void write_forecast(struct lines *ls, const struct ui *ui, int width, int
 
 	lines_addf(ls, INK_PLAIN, ", %s", f->answer.headline);
 	if (singles && singles + count_harmed_services(ui, f, ROW_STOP) > 1)
-		lines_addf(ls, INK_PLAIN, ", %u of them with a single replica", singles);
+		lines_addf(ls, INK_PLAIN, ". Of those that stop, %u %s a single replica", singles,
+		           singles == 1 ? "has" : "have");
 	lines_add(ls, INK_PLAIN, ".");
 	rows -= (int)lines_wrap_last(ls, width);
 	const size_t below = ls->all.len;
