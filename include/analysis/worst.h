@@ -26,6 +26,16 @@ struct worst_target {
 	bool proven; /* false: there may be worse sets */
 };
 
+/* Failures after which a service accepts writes again by itself. */
+struct worst_pause {
+	uint32_t service;
+	duration length; /* 0 if there is none */
+	uint32_t ndomains;
+	place_id domains[WORST_MAX_SIZE];
+	bool is_accepted; /* set by confirm_pauses() */
+};
+typedef VEC(struct worst_pause) worst_pauses;
+
 struct worst {
 	struct arena arena;
 	uint32_t size;
@@ -33,6 +43,9 @@ struct worst {
 	bool after;       /* something had failed before: shards that it broke don't count */
 	bool undecided;   /* stopped before anything was evaluated */
 	struct worst_target of[TARGETS];
+	struct worst_target partial; /* by the shards that keep running, but lose clients */
+	/* the longest one of each service among the evaluated sets, if its dependencies keep running */
+	worst_pauses pauses;
 };
 
 /*
@@ -43,24 +56,29 @@ void analysis_worst(struct analysis *a, uint8_t level, uint32_t size, size_t top
                     struct worst *ret);
 void worst_release(struct worst *w);
 
-/* Shards that a failure breaks in one way. */
-struct broken_shards {
-	uint32_t n;
-	VEC(uint32_t) services; /* those that don't need another of them come first */
-};
+/*
+ * Tries the pauses of one or more searches with all dependencies, and keeps the longest one of up
+ * to `top` services. Those that aren't accepted come first. Returns whether it left some untried.
+ */
+bool confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, bool keeps_accepted);
+
+/* Services that a failure breaks in one way. Those that don't need another of them come first. */
+typedef VEC(uint32_t) broken_services;
 
 /* What one of the worst sets does. */
 struct set_damage {
 	uint8_t level;
 	place_id domains[WORST_MAX_SIZE];
-	struct broken_shards stopped; /* writes or reads */
-	struct broken_shards unsafe;  /* data */
+	broken_services stopped; /* writes or reads */
+	broken_services unsafe;  /* data */
+	broken_services partial; /* some clients */
+	struct forecast_total total; /* of their shards; only what BY_BROKEN_SHARDS counts */
 };
 typedef VEC(struct set_damage) damage_list;
 
 /* Adds each set of any target once: those that stop the most shards first. */
 void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, damage_list *ret);
-/* Orders by stopped shards, then by unsafe ones. Takes two `struct set_damage`. */
+/* The order BY_BROKEN_SHARDS. Takes two `struct set_damage`. */
 int most_damage_first(const void *a, const void *b);
 void damage_list_release(damage_list *all);
 
@@ -71,6 +89,7 @@ struct write_outages {
 	 * caller to free; starts as NULL.
 	 */
 	struct write_outage { place_id place; struct step_delta delta; } *of;
+	struct write_outage *waiting; /* the same without failures that would stop it anyway */
 	bool incomplete; /* search limit reached: there may be worse ones */
 };
 /* Adds the failures of a level. Of equally long outages, the first one stays. */

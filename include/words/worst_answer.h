@@ -23,8 +23,12 @@ struct worst_facts {
 	/* from worst_facts_add(), in the same order */
 	VEC(struct searched_level) levels;
 	damage_list damage;
+	worst_pauses pauses;
+	bool has_more_pauses;
 };
 void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w);
+/* Call it after the last level. */
+void worst_facts_finish(struct worst_facts *f);
 void worst_facts_release(struct worst_facts *f);
 
 void answer_worst(struct answer_form *a, const struct worst_facts *f);

@@ -61,6 +61,17 @@ static const char *why_unknown(const struct worst *w)
 	return w->domains < w->size ? "there are not so many" : NULL;
 }
 
+static const char *remark_without_sets(const struct worst *w, enum target target)
+{
+	if (!w->of[target].proven)
+		return "none found";
+	if (w->partial.nsets && target != TARGET_DATA)
+		return "some requests fail";
+	if (w->after)
+		return "no more shards";
+	return target == TARGET_DATA ? "no data at risk" : "at most a pause";
+}
+
 void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, const struct worst *w)
 {
 	if (why_unknown(w)) {
@@ -72,10 +83,7 @@ void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, con
 			continue; /* printed with that target */
 		add_sets(rows, m, level, w, t);
 		if (!w->of[t].nsets)
-			value_text(next_row(rows, m, level, w, t),
-			           !w->of[t].proven ? "none found"
-			           : w->after         ? "no more shards"
-			           : t == TARGET_DATA ? "no data at risk" : "at most a pause");
+			value_text(next_row(rows, m, level, w, t), remark_without_sets(w, t));
 	}
 }
 

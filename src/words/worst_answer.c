@@ -7,9 +7,11 @@
 #include "words/doubt_lines.h"
 #include "words/load_words.h"
 #include "words/shard_counts_p.h"
+#include "words/vocabulary.h"
 
 #define NAMES_SHOWN 3u
-#define WIDEST_NAMES 28 /* cells of a list of services, so that the table fits into 80 columns */
+#define USUAL_COLUMNS 4
+#define NAMES_W 56 /* cells of all lists of services, so that the table fits into 80 columns */
 
 void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w)
 {
@@ -19,12 +21,20 @@ void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w
 		searched.proven &= target->proven;
 	vec_push(&f->levels, searched);
 	list_set_damage(f->analysis, level, w, &f->damage);
+	VEC_EACH(pause, &w->pauses)
+		vec_push(&f->pauses, *pause);
+}
+
+/* Short pauses are only worth a line if nothing worse happens. */
+void worst_facts_finish(struct worst_facts *f)
+{
+	f->has_more_pauses = confirm_pauses(f->analysis, &f->pauses, f->top, !f->damage.len);
 }
 
 void worst_facts_release(struct worst_facts *f)
 {
 	damage_list_release(&f->damage);
-	free_all(f->levels.at, f->busiest.at);
+	free_all(f->levels.at, f->busiest.at, f->pauses.at);
 }
 
 /* ---- the ranking ---- */
@@ -34,29 +44,54 @@ static const char *name_set(struct answer_form *a, const struct set_damage *d, u
 	return answer_list(a, d->domains, size, size, sb_add_place);
 }
 
-static const char *name_broken(struct answer_form *a, const struct broken_shards *b, size_t most)
+static const char *name_broken(struct answer_form *a, const broken_services *services,
+                               uint32_t nshards, size_t most)
 {
-	const char *names =
-		answer_list(a, b->services.at, b->services.len, most, sb_add_name_of_service);
+	const char *names = answer_list(a, services->at, services->len, most, sb_add_name_of_service);
 
-	if (b->n == b->services.len && a->model->services[b->services.at[0]].nshards == 1)
+	if (nshards == services->len && a->model->services[services->at[0]].nshards == 1)
 		return names;
-	if (b->services.len > most)
-		return answer_text(a, "%u shards of %zu services", b->n, b->services.len);
-	return answer_text(a, "{count %u|shard|shards} of %s", b->n, names);
+	if (services->len > most)
+		return answer_text(a, "%u shards of %zu services", nshards, services->len);
+	return answer_text(a, "{count %u|shard|shards} of %s", nshards, names);
 }
 
-static void add_broken_cell(struct answer_form *a, enum tone tone, const struct broken_shards *b)
+static bool has_partial_column(const struct answer_form *a)
 {
+	return a->headings.ncells > USUAL_COLUMNS;
+}
+
+static void add_broken_cell(struct answer_form *a, enum tone tone, const broken_services *services,
+                            uint32_t nshards)
+{
+	const int widest = NAMES_W / (has_partial_column(a) ? 3 : 2);
 	size_t most = NAMES_SHOWN;
 
-	if (!b->n) {
+	if (!nshards) {
 		answer_cell(a, TONE_FAINT, "-");
 		return;
 	}
-	while (most > 1 && text_cells(name_broken(a, b, most)) > WIDEST_NAMES)
+	while (most > 1 && text_cells(name_broken(a, services, nshards, most)) > widest)
 		most--;
-	answer_cell(a, tone, "%s", name_broken(a, b, most));
+	answer_cell(a, tone, "%s", name_broken(a, services, nshards, most));
+}
+
+static void add_damage_cells(struct answer_form *a, const struct set_damage *d)
+{
+	add_broken_cell(a, TONE_BAD, &d->stopped, d->total.count[DAMAGE_STOP]);
+	add_broken_cell(a, TONE_LOSS, &d->unsafe, d->total.count[DAMAGE_UNSAFE]);
+	if (has_partial_column(a))
+		add_broken_cell(a, TONE_BAD, &d->partial, d->total.count[DAMAGE_SOME_REQUESTS]);
+}
+
+static void add_headings(struct answer_form *a, const struct worst_facts *f)
+{
+	const char *partial = NULL;
+
+	VEC_EACH(d, &f->damage)
+		if (d->partial.len)
+			partial = "Some requests fail";
+	answer_headings(a, "Level", "Failure", "Stops", "Data at risk", partial);
 }
 
 static void add_level_rows(struct answer_form *a, const struct worst_facts *f,
@@ -70,16 +105,14 @@ static void add_level_rows(struct answer_form *a, const struct worst_facts *f,
 		answer_row(a);
 		answer_cell(a, TONE_PLAIN, "{level %u}", l->level);
 		answer_cell(a, TONE_STRONG, "%s", name_set(a, d, f->size));
-		add_broken_cell(a, TONE_BAD, &d->stopped);
-		add_broken_cell(a, TONE_LOSS, &d->unsafe);
+		add_damage_cells(a, d);
 	}
 	if (a->rows.len > before || !f->damage.len || !l->proven || l->domains < f->size)
 		return;
 	answer_row(a);
 	answer_cell(a, TONE_PLAIN, "{level %u}", l->level);
 	answer_cell(a, TONE_PLAIN, "any");
-	answer_cell(a, TONE_FAINT, "-");
-	answer_cell(a, TONE_FAINT, "-");
+	add_damage_cells(a, &(struct set_damage){.level = l->level});
 }
 
 static void add_search_limit(struct answer_form *a, const struct worst_facts *f,
@@ -92,9 +125,77 @@ static void add_search_limit(struct answer_form *a, const struct worst_facts *f,
 		            l->level);
 }
 
+/* ---- pauses ---- */
+
+static const char *name_failure(struct answer_form *a, const place_id *domains, uint32_t n)
+{
+	return answer_text(a, n == 1 ? "if %s fails" : "if %s fail",
+	                   answer_list(a, domains, n, n, sb_add_place));
+}
+
+static const char *name_length(struct answer_form *a, duration pause)
+{
+	return pause == DURATION_NONE ? "for an unknown time" : answer_text(a, "{time %jd}", pause);
+}
+
+/* Returns the longest pause of a service that is due to a dependency, and that it doesn't accept. */
+static struct worst_pause passed_pause_of(const struct worst_facts *f, uint32_t service)
+{
+	const struct write_outage *o = f->outages->waiting ? &f->outages->waiting[service] : NULL;
+
+	if (!o || o->place == NO_PLACE || o->delta.harm.count[DAMAGE_NO_WRITES])
+		return (struct worst_pause){.length = 0};
+	return (struct worst_pause){
+		.service = service, .length = o->delta.pause.length, .ndomains = 1, .domains = {o->place}};
+}
+
+/* Returns the longest pause that a service doesn't accept. */
+static struct worst_pause longest_pause(const struct model *m, const struct worst_facts *f)
+{
+	const uint32_t nown = count_own_services(m);
+	struct worst_pause longest = {.length = 0};
+
+	if (f->pauses.len && !f->pauses.at[0].is_accepted)
+		longest = f->pauses.at[0];
+	for (uint32_t service = 0; service < nown; service++) {
+		const struct worst_pause passed = passed_pause_of(f, service);
+
+		if (duration_max(longest.length, passed.length) != longest.length)
+			longest = passed;
+	}
+	return longest;
+}
+
+/* Returns whether add_outages() has a pause of the service that is at least as long. */
+static bool waits_as_long(const struct model *m, const struct worst_facts *f,
+                          const struct worst_pause *own)
+{
+	const duration passed = passed_pause_of(f, own->service).length;
+
+	if (duration_max(passed, own->length) != passed)
+		return false;
+	return owner_of_service(m, f->outages->waiting[own->service].delta.pause.cause) != own->service;
+}
+
+static void add_pauses(struct answer_form *a, const struct worst_facts *f)
+{
+	VEC_EACH(pause, &f->pauses) {
+		if (waits_as_long(a->model, f, pause))
+			continue;
+		answer_line(a, LABEL_PAUSES, "%s %s", name_length(a, pause->length),
+		            name_failure(a, pause->domains, pause->ndomains));
+		answer_subject(a, "{service %u}", pause->service);
+	}
+	if (f->has_more_pauses)
+		answer_line(a, LABEL_MORE, "a larger --top names more services that pause");
+}
+
+/* ---- the headline ---- */
+
 static void headline_without_damage(struct answer_form *a, const struct worst_facts *f)
 {
 	const char *verdict = analysis_start(f->analysis) ? "no further outage" : "no outage";
+	const struct worst_pause pause = longest_pause(a->model, f);
 	bool has_sets = false, proven = true;
 
 	VEC_EACH(l, &f->levels) {
@@ -105,6 +206,11 @@ static void headline_without_damage(struct answer_form *a, const struct worst_fa
 		answer_headline(a, "nothing to try", TONE_WARNING, "too few domains can fail.");
 	else if (!proven)
 		answer_headline(a, "incomplete", TONE_WARNING, "no failure that was tried breaks anything.");
+	else if (pause.length)
+		answer_headline(a, condition_terms[CONDITION_PAUSE].verdict, TONE_WARNING,
+		                "%s, {service %u} pauses %s. Nothing worse happens.",
+		                name_failure(a, pause.domains, pause.ndomains), pause.service,
+		                name_length(a, pause.length));
 	else if (f->size == 1)
 		answer_headline(a, verdict, TONE_STRONG, "no single failure stops a service or risks data.");
 	else
@@ -112,29 +218,57 @@ static void headline_without_damage(struct answer_form *a, const struct worst_fa
 		                f->size);
 }
 
+/* Returns "db stops", "2 of 5 services stop" or "db fails some requests". */
+static const char *count_outage(struct answer_form *a, const struct set_damage *d)
+{
+	const uint32_t stopped = d->total.count[DAMAGE_STOP], all = count_own_shards(a->model);
+
+	if (!stopped) {
+		const struct service_count partial = {.n = (uint32_t)d->partial.len,
+		                                      .first = d->partial.at[0]};
+
+		return TEXT(&a->arena, sb_add_services_with, a->model, partial,
+		            CONDITION_SOME_REQUESTS_FAIL, MOOD_IS);
+	}
+	if (all == 1)
+		return answer_text(a, "{service %u} stops", d->stopped.at[0]);
+	if (stopped == all)
+		return answer_text(a, "all %s stop", count_shards(a, all));
+	return answer_text(a, "%u of %s %s", stopped, count_shards(a, all),
+	                   stopped == 1 ? "stops" : "stop");
+}
+
+/* Returns the same, followed by the data that is at risk. */
+static const char *count_damage(struct answer_form *a, const struct set_damage *d)
+{
+	const uint32_t unsafe = d->total.count[DAMAGE_UNSAFE];
+
+	if (!d->stopped.len && !d->partial.len)
+		return answer_text(a, "data of {count %zu|service|services} is at risk", d->unsafe.len);
+	if (!unsafe)
+		return count_outage(a, d);
+	if (count_own_shards(a->model) == 1)
+		return answer_text(a, "%s and has data at risk", count_outage(a, d));
+	return answer_text(a, "%s, %s %s data at risk", count_outage(a, d),
+	                   d->stopped.len ? answer_text(a, "%u", unsafe) : count_shards(a, unsafe),
+	                   unsafe == 1 ? "has" : "have");
+}
+
 static void add_headline(struct answer_form *a, const struct worst_facts *f)
 {
 	const struct set_damage *worst = f->damage.at;
-	const char *fail = f->size == 1 ? "fails" : "fail";
 
+	if (!f->damage.len) {
+		headline_without_damage(a, f);
+		return;
+	}
 	VEC_EACH(d, &f->damage)
 		if (most_damage_first(d, worst) < 0)
 			worst = d;
-	if (!f->damage.len)
-		headline_without_damage(a, f);
-	else if (!worst->stopped.n)
-		answer_headline(a, "worst", TONE_LOSS, "if %s %s, data of {count %zu|service|services} is "
-		                "at risk.", name_set(a, worst, f->size), fail, worst->unsafe.services.len);
-	else if (count_own_shards(a->model) == 1)
-		answer_headline(a, "worst", TONE_BAD, "if %s %s, {service %u} stops.",
-		                name_set(a, worst, f->size), fail, worst->stopped.services.at[0]);
-	else if (worst->stopped.n == count_own_shards(a->model))
-		answer_headline(a, "worst", TONE_BAD, "if %s %s, all %s stop.", name_set(a, worst, f->size),
-		                fail, count_shards(a, worst->stopped.n));
-	else
-		answer_headline(a, "worst", TONE_BAD, "if %s %s, %u of %s %s.", name_set(a, worst, f->size),
-		                fail, worst->stopped.n, count_shards(a, count_own_shards(a->model)),
-		                worst->stopped.n == 1 ? "stops" : "stop");
+	const bool fails_requests = worst->stopped.len || worst->partial.len;
+
+	answer_headline(a, "worst", fails_requests ? TONE_BAD : TONE_LOSS, "%s, %s.",
+	                name_failure(a, worst->domains, f->size), count_damage(a, worst));
 }
 
 /* ---- services that can't write because of a dependency ---- */
@@ -185,10 +319,10 @@ static size_t add_outage(struct answer_form *a, const struct outage_row *rows, s
 static void add_outages(struct answer_form *a, const struct worst_facts *f)
 {
 	CLEANUP(vec_release) VEC(struct outage_row) rows = {0};
-	const uint32_t nservices = f->outages->of ? count_own_services(a->model) : 0;
+	const uint32_t nservices = f->outages->waiting ? count_own_services(a->model) : 0;
 
 	for (uint32_t v = 0; v < nservices; v++) {
-		const struct write_outage *o = &f->outages->of[v];
+		const struct write_outage *o = &f->outages->waiting[v];
 
 		if (o->place != NO_PLACE && owner_of_service(a->model, o->delta.pause.cause) != v)
 			vec_push(&rows, (struct outage_row){v, o});
@@ -221,11 +355,12 @@ static void add_busiest(struct answer_form *a, const struct busiest_failure *b)
 void answer_worst(struct answer_form *a, const struct worst_facts *f)
 {
 	add_headline(a, f);
-	answer_headings(a, "Level", "Failure", "Stops", "Data at risk");
+	add_headings(a, f);
 	VEC_EACH(l, &f->levels) {
 		add_level_rows(a, f, l);
 		add_search_limit(a, f, l);
 	}
+	add_pauses(a, f);
 	add_outages(a, f);
 	VEC_EACH(b, &f->busiest)
 		add_busiest(a, b);

@@ -12,14 +12,14 @@
 
 /* `is_broken` is [nservices]. */
 static void list_root_causes_first(const struct model *m, const bool *is_broken,
-                                   struct broken_shards *ret)
+                                   broken_services *ret)
 {
 	for (uint32_t v = 0; v < m->nservices; v++)
 		if (is_broken[v] && !needs_any(&m->services[v], is_broken))
-			vec_push(&ret->services, v);
+			vec_push(ret, v);
 	for (uint32_t v = 0; v < m->nservices; v++)
 		if (is_broken[v] && needs_any(&m->services[v], is_broken))
-			vec_push(&ret->services, v);
+			vec_push(ret, v);
 }
 
 static void find_damage(struct analysis *a, struct state *s, uint32_t size, struct set_damage *ret)
@@ -27,6 +27,7 @@ static void find_damage(struct analysis *a, struct state *s, uint32_t size, stru
 	const struct model *m = a->model;
 	CLEANUP(free_pointer) bool *is_stopped = xcalloc(m->nservices + 1ul, sizeof(*is_stopped));
 	CLEANUP(free_pointer) bool *is_unsafe = xcalloc(m->nservices + 1ul, sizeof(*is_unsafe));
+	CLEANUP(free_pointer) bool *is_partial = xcalloc(m->nservices + 1ul, sizeof(*is_partial));
 	const uint32_t nown = count_own_shards(m);
 	size_t n;
 
@@ -35,38 +36,45 @@ static void find_damage(struct analysis *a, struct state *s, uint32_t size, stru
 	ARRAY_EACH(shard, touched, n) {
 		if (*shard >= nown)
 			continue;
-		const uint32_t service = placement_class_of(a, *shard)->service;
+		const struct placement_class *class = placement_class_of(a, *shard);
+		const uint8_t rankings = rankings_of_outcome(a, class, state_outcome(s, *shard));
 
-		if (is_newly_broken(a, s, *shard, TARGET_WRITES) ||
-		    is_newly_broken(a, s, *shard, TARGET_READS)) {
-			is_stopped[service] = true;
-			ret->stopped.n++;
+		if (rankings & (1u << TARGET_WRITES | 1u << TARGET_READS)) {
+			is_stopped[class->service] = true;
+			ret->total.count[DAMAGE_STOP]++;
 		}
-		if (is_newly_broken(a, s, *shard, TARGET_DATA)) {
-			is_unsafe[service] = true;
-			ret->unsafe.n++;
+		if (rankings & 1u << TARGET_DATA) {
+			is_unsafe[class->service] = true;
+			ret->total.count[DAMAGE_UNSAFE]++;
+		}
+		if (rankings & 1u << RANKED_BY_CLIENTS) {
+			is_partial[class->service] = true;
+			ret->total.count[DAMAGE_SOME_REQUESTS]++;
 		}
 	}
 	state_undo(s);
 	work_spend(a->work_limit, n + m->nservices + STEP_WORK);
 	list_root_causes_first(m, is_stopped, &ret->stopped);
 	list_root_causes_first(m, is_unsafe, &ret->unsafe);
+	list_root_causes_first(m, is_partial, &ret->partial);
 }
 
 int most_damage_first(const void *a, const void *b)
 {
 	const struct set_damage *x = a, *y = b;
 
-	return order_by(ORDER(y->stopped.n, x->stopped.n), ORDER(y->unsafe.n, x->unsafe.n));
+	return compare_forecasts(&y->total, &x->total, BY_BROKEN_SHARDS);
 }
 
 void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, damage_list *ret)
 {
 	CLEANUP(table_release) struct table seen = {0};
 	const size_t first = ret->len, bytes = w->size * sizeof(place_id);
+	const struct worst_target rankings[] = {
+		w->of[TARGET_WRITES], w->of[TARGET_READS], w->of[TARGET_DATA], w->partial};
 	struct state *s = NULL;
 
-	ARRAY_EACH(target, w->of, TARGETS)
+	ARRAY_EACH(target, rankings, COUNT_OF(rankings))
 		for (size_t i = 0; i < target->nsets; i++) {
 			struct set_damage d = {.level = level};
 			const uint32_t number = (uint32_t)ret->len;
@@ -88,6 +96,6 @@ void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, d
 void damage_list_release(damage_list *all)
 {
 	VEC_EACH(d, all)
-		free_all(d->stopped.services.at, d->unsafe.services.at);
+		free_all(d->stopped.at, d->unsafe.at, d->partial.at);
 	vec_free(all);
 }

@@ -124,7 +124,7 @@ static bool is_in_earlier_ranking(const struct worst_search *w, int ranking, siz
 	const struct best_set *set = &w->best[ranking].kept.at[i];
 
 	for (int r = 0; r < ranking; r++)
-		if (i < w->best[r].kept.len &&
+		if (r != RANKED_BY_CLIENTS && i < w->best[r].kept.len &&
 		    !memcmp(w->best[r].kept.at[i].set, set->set, sizeof(set->set)))
 			return true;
 	return false;
@@ -139,6 +139,8 @@ static void extend_best(struct worst_search *w, uint32_t size, struct top_sets *
 		more = false;
 		for (int r = 0; r < RANKINGS && w->impact.work < until; r++) {
 			if (i >= w->best[r].kept.len || work_ended(w->impact.a->work_limit))
+				continue;
+			if (r == RANKED_BY_CLIENTS) /* the work is better spent on stops */
 				continue;
 			more = true;
 			if (!is_in_earlier_ranking(w, r, i))
@@ -173,11 +175,11 @@ static void rank_size(struct worst_search *w, uint32_t size, size_t top)
 	}
 }
 
-static void copy_sets(const struct worst_search *w, enum target t, size_t top, struct worst *ret)
+static void copy_sets(const struct worst_search *w, int ranking, size_t top, struct worst *ret)
 {
-	const struct top_sets *best = &w->best[t];
+	const struct top_sets *best = &w->best[ranking];
 	const struct set_impact *s = &w->impact;
-	struct worst_target *into = &ret->of[t];
+	struct worst_target *into = ranking == RANKED_BY_CLIENTS ? &ret->partial : &ret->of[ranking];
 
 	into->nsets = best->kept.len < top ? best->kept.len : top;
 	into->proven = ret->size <= EXACT_SIZE && !s->incomplete && !work_ended(s->a->work_limit);
@@ -204,8 +206,11 @@ void analysis_worst(struct analysis *a, uint8_t level, uint32_t size, size_t top
 		.undecided = work_ended(a->work_limit)};
 	for (uint32_t n = 1; n <= size && !ret->undecided; n++)
 		rank_size(&w, n, top);
-	for (enum target t = 0; t < TARGETS && !ret->undecided; t++)
-		copy_sets(&w, t, top, ret);
+	if (!ret->undecided) {
+		for (int r = 0; r < RANKED_BY_SHARED; r++)
+			copy_sets(&w, r, top, ret);
+		list_longest_pauses(&w.impact, &ret->pauses);
+	}
 	for (int r = 0; r < RANKINGS; r++)
 		free_all(w.best[r].kept.at, w.best[r].unsorted.at);
 	set_impact_release(&w.impact);
@@ -215,4 +220,5 @@ void analysis_worst(struct analysis *a, uint8_t level, uint32_t size, size_t top
 void worst_release(struct worst *w)
 {
 	arena_release(&w->arena);
+	vec_free(&w->pauses);
 }

@@ -4,9 +4,17 @@
 
 #include "analysis/analysis_p.h"
 
+/* The longest pause that the sets of a table have caused so far. */
+struct class_pause {
+	duration length;
+	uint32_t n;
+	uint16_t set[WORST_MAX_SIZE];
+};
+
 struct shards_by_domain {
 	struct arena arena;
 	struct impact_table *tables; /* [class] */
+	struct class_pause *pauses;  /* [class] */
 	/* [class][domain] the impact of a single domain, at the last of the equivalent ones */
 	uint8_t **alone;
 	VEC(uint32_t) words;         /* all `struct equal_shards`, one after the other */
@@ -14,10 +22,10 @@ struct shards_by_domain {
 };
 
 /*
- * Sets are ranked by the number of broken shards for each target, and by the number of shards that
- * have a replica in each of their domains.
+ * Sets are ranked by the number of broken shards for each target, by the shards that only lose
+ * clients, and by the shards that have a replica in each of their domains.
  */
-enum { RANKED_BY_SHARED = TARGETS, RANKINGS };
+enum { RANKED_BY_CLIENTS = TARGETS, RANKED_BY_SHARED, RANKINGS };
 
 /* A service that others depend on, and the answers (enum answer) of its best shards. */
 struct needed_service { uint32_t service; uint8_t writes, reads; };
@@ -44,19 +52,17 @@ struct set_impact {
 	uint64_t work; /* shards and domains that were evaluated with tables */
 	/* shards that were evaluated by simulation, and their limit */
 	uint64_t simulated_work, most_simulated;
+	struct worst_pause *pauses; /* [nservices] the longest ones of simulated sets */
 	bool incomplete; /* some sets were skipped because of that limit */
 };
 
 #define STEP_WORK 32u /* cost of a step that affects no shard */
 
-static inline bool is_newly_broken(const struct analysis *a, const struct state *s, uint32_t shard,
-                                   enum target t)
-{
-	return !target_holds(t, state_outcome(s, shard)) && holds_at_start(a, shard, t);
-}
-
 /* ---- set_impact.c ---- */
 
+/* Returns the rankings that a shard with this outcome counts for, as bits. */
+uint8_t rankings_of_outcome(const struct analysis *a, const struct placement_class *class,
+                            const struct outcome *then);
 /*
  * Sets s->with for all domains from `from` on that are not in the set. The set can be empty.
  * Returns false if the work limit has ended before there were any results.
@@ -65,6 +71,8 @@ bool set_impact_extend(struct set_impact *s, const uint32_t *set, uint32_t size,
 /* `most` is the maximum size of a set. */
 void set_impact_init(struct set_impact *s, struct analysis *a, const struct domain_numbers *numbers,
                      uint32_t most);
+/* Adds the longest pause of each service among the sets so far. */
+void list_longest_pauses(struct set_impact *s, worst_pauses *ret);
 void set_impact_release(struct set_impact *s);
 
 #endif

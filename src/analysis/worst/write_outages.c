@@ -6,6 +6,7 @@
  */
 #include "analysis/analysis_p.h"
 #include "analysis/needs.h"
+#include "analysis/situation.h"
 #include "analysis/worst.h"
 #include "analysis/worst/worst_p.h"
 #include "engine/stand_ins.h"
@@ -36,6 +37,38 @@ static void add_candidates(struct analysis *a, uint32_t service, uint8_t level, 
 
 /* ---- all services ---- */
 
+/* Returns whether the first shard without writes could run if its dependencies did. */
+static bool only_waits(const struct state *s, uint32_t service)
+{
+	const struct service *sv = &engine_model(state_engine(s))->services[service];
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (!target_holds(TARGET_WRITES, state_outcome(s, shard)))
+			return situation_of_shard(s, shard).waits_for != NO_SERVICE;
+	return true;
+}
+
+static bool is_longer(const struct step_delta *delta, const struct write_outage *than)
+{
+	return duration_max(than->delta.pause.length, delta->pause.length) != than->delta.pause.length;
+}
+
+static void keep_longer_outage(struct write_outages *w, const struct state *s, uint32_t service,
+                               place_id failed, const struct step_delta *delta)
+{
+	const bool stops = delta->harm.count[DAMAGE_NO_WRITES] > 0;
+	const bool pauses = delta->harm.count[DAMAGE_PAUSE] > 0;
+
+	if (!(stops || pauses) || delta->pause.cause == service)
+		return;
+	if (is_longer(delta, &w->of[service]))
+		w->of[service] = (struct write_outage){failed, *delta};
+	if (!is_longer(delta, &w->waiting[service]))
+		return;
+	if (!stops || only_waits(s, service))
+		w->waiting[service] = (struct write_outage){failed, *delta};
+}
+
 static void simulate_candidates(struct write_outages *w, struct analysis *a,
                                 const place_list *places)
 {
@@ -56,13 +89,8 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
 		const uint64_t before = replicas_evaluated;
 		state_step_on(s, VERB_KILL, &places->at[i], 1);
 		state_last_service_deltas(s, deltas);
-		for (uint32_t v = 0; v < a->model->nservices; v++) {
-			const struct step_delta *d = &deltas[v], *worst = &w->of[v].delta;
-
-			if ((d->harm.count[DAMAGE_NO_WRITES] || d->harm.count[DAMAGE_PAUSE]) && d->pause.cause != v &&
-			    duration_max(worst->pause.length, d->pause.length) != worst->pause.length)
-				w->of[v] = (struct write_outage){places->at[i], *d};
-		}
+		for (uint32_t service = 0; service < a->model->nservices; service++)
+			keep_longer_outage(w, s, service, places->at[i], &deltas[service]);
 		state_touched(s, &affected);
 		state_undo(s);
 		work += affected + STEP_WORK;
@@ -77,8 +105,9 @@ void add_write_outages(struct analysis *a, uint8_t level, struct write_outages *
 
 	if (!w->of) {
 		w->of = xcalloc(a->model->nservices + 1ul, sizeof(*w->of));
+		w->waiting = xcalloc(a->model->nservices + 1ul, sizeof(*w->waiting));
 		for (uint32_t v = 0; v < a->model->nservices; v++)
-			w->of[v].place = NO_PLACE;
+			w->of[v].place = w->waiting[v].place = NO_PLACE;
 	}
 	for (uint32_t v = 0; v < a->model->nservices && !work_ended(a->work_limit); v++)
 		if (a->model->services[v].nneeds)

@@ -115,6 +115,7 @@ static void print_text(const struct invocation *in, struct command_input *s,
 	q->text = (struct worst_facts){.analysis = s->analysis, .size = (uint32_t)q->size,
 	                               .top = (size_t)q->top, .outages = &q->outages};
 	print_levels(in, s, q);
+	worst_facts_finish(&q->text);
 	if (q->size == 1)
 		find_busiest_failures(s->analysis, q->level, &q->text.busiest);
 	answer_worst(&a, &q->text);
@@ -173,7 +174,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 		print_csv(in, s, &q);
 	else
 		print_text(in, s, &q);
-	free(q.outages.of);
+	free_all(q.outages.of, q.outages.waiting);
 	return status;
 }
 
@@ -187,6 +188,7 @@ const struct command worst_command = {
 		"data when they fail at the same time. Above size 2, it only extends the worst smaller\n"
 		"sets. The answer says so if there may be a worse one. FILE can be '-' for standard\n"
 		"input.\n\n"
+		"The text also has failures that cost only some clients, and the longest pauses.\n"
 		"For single failures, it also names the services that can't write because they need\n"
 		"another one that stops or fails over.\n\n"
 		"For each level in 'survive', it also reports the failure that puts the most leaders\n"

@@ -203,7 +203,7 @@ static void find_worst_machines(struct analysis *a)
 	analysis_worst(a, NODE, 1, 3, &w);
 	add_write_outages(a, NODE, &outages);
 	worst_release(&w);
-	free(outages.of);
+	free_all(outages.of, outages.waiting);
 }
 
 /* Adds a fingerprint of the machines that get leaders, which doesn't depend on their order. */
@@ -374,7 +374,7 @@ static bool same_write_outages(struct analysis *a, struct analysis *b, uint8_t l
 	for (uint32_t service = 0; service < a->model->nservices; service++)
 		same &= x.of[service].place == y.of[service].place &&
 		        x.of[service].delta.pause.length == y.of[service].delta.pause.length;
-	free_all(x.of, y.of);
+	free_all(x.of, x.waiting, y.of, y.waiting);
 	return same;
 }
 

@@ -51,6 +51,14 @@ static bool ends_a_side(const struct state *now, const struct state *after, cons
 	return then.final_data > otherwise.final_data;
 }
 
+static bool loses_data(const struct state *now, const struct state *after,
+                       const struct state *later, uint32_t g)
+{
+	return state_outcome(after, g)->data > state_outcome(now, g)->data ||
+	       state_outcome(after, g)->step_data > state_outcome(later, g)->step_data ||
+	       ends_a_side(now, after, later, g);
+}
+
 /* Shorter pauses aren't reported. The limit is the service's RTO, or 10 s without one. */
 static bool is_long_pause(const struct model *m, uint32_t shard, duration pause)
 {
@@ -69,8 +77,7 @@ static struct forecast_total true_total(const struct model *m, const struct stat
 		const struct outcome *a = state_outcome(now, g), *b = state_outcome(after, g);
 
 		bool inside = has_replica_there(m, g, now, after, p);
-		bool loses = b->data > a->data || b->step_data > state_outcome(later, g)->step_data ||
-		             ends_a_side(now, after, later, g);
+		bool loses = loses_data(now, after, later, g);
 		bool stops_writing = is_yes_or_partial(a->writes) && !is_yes_or_partial(b->writes);
 		bool stops_reading = !is_yes_or_partial(b->reads) && b->reads > a->reads; /* old reads, too */
 
@@ -308,7 +315,13 @@ static uint32_t count_broken(const struct random_state *w, const struct state *a
 		return total->count[DAMAGE_NO_WRITES];
 	if (t == TARGET_READS)
 		return count_unreadable(total) - count_old_reads(w->s, after, w->t.m->nshards);
-	return total->count[DAMAGE_UNSAFE] + count_losses_if_moved(after, w->t.m->nshards);
+	uint32_t unsafe = total->count[DAMAGE_UNSAFE] + count_losses_if_moved(after, w->t.m->nshards);
+	struct state *later = later_than(w->s);
+
+	for (uint32_t g = 0; g < w->t.m->nshards; g++) /* `worst` leaves out what was never safe */
+		unsafe -= state_outcome(w->s, g)->data != DATA_SAFE && loses_data(w->s, after, later, g);
+	state_free(later);
+	return unsafe;
 }
 
 static void compare_worst(struct random_state *w, const struct worst *worst, place_id p)

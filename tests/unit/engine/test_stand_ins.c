@@ -180,7 +180,7 @@ static void compare_trials(const struct analysed *f, struct analysis *a, struct 
 }
 
 /* Forecasts don't take the step if no service needs another. */
-static void compare_forecasts(const struct analysed *f, const struct state *start, struct rng *r,
+static void check_forecasts(const struct analysed *f, const struct state *start, struct rng *r,
                               uint64_t seed)
 {
 	const place_id place = random_domain(f->model, r);
@@ -214,7 +214,7 @@ static void stand_ins__have_the_outcomes_of_the_real_replicas(void **unused)
 			compare_steps(&f, start, &r, seed);
 			compare_failures(&f, start, &r, seed);
 			compare_trials(&f, a, &r, seed);
-			compare_forecasts(&f, start, &r, seed);
+			check_forecasts(&f, start, &r, seed);
 		}
 		analysis_free(a);
 		state_free(start);

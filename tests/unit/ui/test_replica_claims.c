@@ -373,7 +373,7 @@ static bool has_stopped(json_t *whatif, uint32_t shard)
 }
 
 /* Kills each column, and counts the services in which `whatif` has another shard stop. */
-static void compare_forecasts(const struct world *w, struct compared *n)
+static void check_forecasts(const struct world *w, struct compared *n)
 {
 	const struct replicas *v = REPLICAS(w->ui);
 
@@ -395,7 +395,7 @@ static void compare_forecasts(const struct world *w, struct compared *n)
 				stops |= has_stopped(whatif, g) && !has_stopped(w->whatif, g);
 			stopping += stops;
 		}
-		if (f->services[0][ROW_STOP] != stopping)
+		if (f->damaged.all.count[DAMAGE_STOP] != stopping)
 			fail_msg("seed %llu: %s stops %u", (unsigned long long)w->seed, place_name(w->ui->m, *d), stopping);
 		n->stops += stopping;
 		json_decref(whatif);
@@ -422,7 +422,7 @@ static void grid__agrees_with_whatif(void **state)
 		for (uint32_t shard = 0; shard < w.ui->m->nshards && shows_whole_grid(REPLICAS(w.ui)); shard++)
 			compare_shard(&w, shard, &n);
 		if (i % 5 == 0)
-			compare_forecasts(&w, &n);
+			check_forecasts(&w, &n);
 		end(&w);
 	}
 	printf("%u shards: %u in shared rows, %u without a quorum, %u numbers, %u waiting, %u leaders, "

@@ -107,7 +107,7 @@ static void usual_tasks__need_no_other_view(void **state)
 	assert_shows(press(&f, "K"), "A promote d1");
 	assert_shows(press(&f, "A"), "accept billing?");
 	press(&f, "y");
-	assert_shows(row(&f, "billing"), "★ d1");
+	assert_shows(row(&f, " billing  "), "★ d1");
 	assert_shows(press(&f, "/sess<Enter>"), "why:  sessions");
 	assert_shows(selected_row(&f), "sessions");
 	press(&f, "/o2<Enter>");
@@ -402,7 +402,7 @@ static void many_shards__have_forecasts_and_problems(void **state)
 	assert_true(is_too_large_for_frame(f.ui));
 	assert_shows(screen(&f), "If a fails, svc0 would stop.");
 	assert_shows(row(&f, "services stop"), "1 0 0");
-	assert_null(REPLICAS(f.ui)->forecasts.query.working);
+	assert_null(f.ui->forecasts.query.working);
 	press(&f, "K");
 	assert_shows(row(&f, "bring back"), "p777 may lose writes bring back a");
 	release(&f);
