@@ -123,7 +123,10 @@ const uint32_t *state_touched(const struct state *s, size_t *ret_n);
  * NULL if no dependency passes pauses on. All shards that accept writes pause, visited or not.
  */
 const struct passed_pauses *state_passed_pauses(const struct state *s);
-/* The same as state_touched(), followed by the other shards that pause with a dependency. */
+/*
+ * The same as state_touched(), followed by the shards that pause with a dependency, stop with
+ * another shard, or miss data with their storage.
+ */
 const uint32_t *state_affected(const struct state *s, size_t *ret_n);
 /* Returns whether the leader is on the same domain in both states. Members can differ. */
 bool state_same_leader(const struct state *a, const struct state *b, uint32_t shard);

@@ -65,6 +65,12 @@ static inline bool is_running(const struct outcome *o)
 	return is_yes_or_partial(o->writes) && is_yes_or_partial(o->reads);
 }
 
+/* Returns whether it serves nothing current. With `shard_outage`, other shards then stop. */
+static inline bool is_shard_out(const struct outcome *o)
+{
+	return o->writes == ANSWER_NO && !is_yes_or_partial(o->reads);
+}
+
 /* It has a spare if it serves the same clients after the failure of any one more replica. */
 static inline bool has_spare(const struct outcome *o)
 {

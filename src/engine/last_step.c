@@ -35,11 +35,17 @@ static void list_affected(struct state *s)
 		const struct service *sv = &s->model->services[v];
 		const bool stops = find_stopping_shard(s, v).shard != NO_SHARD;
 		const bool pauses = passed && passed[v].shared.length;
-		uint32_t end = stops || pauses ? sv->first_shard + sv->nshards : 0;
+		const struct outcome *storage = s->answer_counts ? state_storage_loss(s, v) : NULL;
+		const bool loses = storage && storage->data_if_moved != DATA_SAFE;
 
-		for (uint32_t g = sv->first_shard; g < end; g++)
-			if (!(visited[g / 64] >> g % 64 & 1) && accepts_writes(s, g))
-				vec_push(&s->affected, g);
+		if (!stops && !pauses && !loses)
+			continue;
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+			if (visited[shard / 64] >> shard % 64 & 1)
+				continue;
+			if (loses || accepts_writes(s, shard))
+				vec_push(&s->affected, shard);
+		}
 	}
 	s->has_affected = true;
 	free(visited);

@@ -6,16 +6,11 @@
  */
 #include "engine/harm_p.h"
 
-static bool is_out(const struct outcome *o)
-{
-	return o->writes == ANSWER_NO && !is_yes_or_partial(o->reads);
-}
-
 static struct stopping_shard first_shard_out(const struct engine *e, const struct service *sv,
                                              const transition_id *at)
 {
 	for (uint32_t i = 0; i < sv->nshards; i++)
-		if (is_out(transition_outcome(e, at[sv->first_shard + i])))
+		if (is_shard_out(transition_outcome(e, at[sv->first_shard + i])))
 			return (struct stopping_shard){sv->first_shard + i, i < sv->vital_shards};
 	return (struct stopping_shard){NO_SHARD, false};
 }
@@ -31,7 +26,7 @@ struct stopping_shard find_stopping_shard(const struct state *s, uint32_t servic
 
 void stop_with_shard(struct outcome *o, struct stopping_shard by)
 {
-	if (by.shard == NO_SHARD || is_out(o) || (o->writes == ANSWER_NO && !by.stops_reads))
+	if (by.shard == NO_SHARD || is_shard_out(o) || (o->writes == ANSWER_NO && !by.stops_reads))
 		return;
 	o->stopped_by_shard = true;
 	o->writes = ANSWER_NO;

@@ -10,6 +10,7 @@
   options.py        every option of every command has an effect
   slides.py         the slides of each lesson, compared with `whatif`
   agreement.py      random failures, about which all views must agree
+                    single_failures.py does the same for each single failure, with `worst` and `cuts`
 
 A case in which a tool hangs takes a minute. It is skipped if FAULTLINE_CASES is set to less than 100%.
 """
@@ -34,6 +35,7 @@ import gate
 import import_cases
 import members
 import options as option_cases
+import single_failures
 import slides
 from mock_tools import MockCase
 from program import Miss, Program
@@ -46,7 +48,7 @@ def all_cases():
     assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + gate.CASES + exercises.CASES + slides.CASES + option_cases.CASES
     cases += fingerprints.CASES
-    cases += agreement.CASES
+    cases += agreement.CASES + single_failures.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
             cases += kind.read(path)

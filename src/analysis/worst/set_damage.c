@@ -32,8 +32,8 @@ static void find_damage(struct analysis *a, struct state *s, uint32_t size, stru
 	size_t n;
 
 	state_step_on(s, VERB_KILL, ret->domains, size);
-	const uint32_t *touched = state_touched(s, &n);
-	ARRAY_EACH(shard, touched, n) {
+	const uint32_t *affected = state_affected(s, &n);
+	ARRAY_EACH(shard, affected, n) {
 		if (*shard >= nown)
 			continue;
 		const struct placement_class *class = placement_class_of(a, *shard);

@@ -44,6 +44,8 @@ struct set_impact {
 	 * with the domain are simulated if they change the answers of one of these services
 	 */
 	service_list *needed_in;
+	/* some shards stop with another one (`shard_outage`), or lose data with their storage */
+	bool stops_spread, losses_spread;
 	bool any_simulated;
 	bool *in_set;              /* [domain] */
 	int32_t *single[RANKINGS]; /* [domain] result for the domain alone, from the tables */
