@@ -136,7 +136,8 @@ def compare_grid(screen: str, place: str, then: Facts) -> None:
         return {service for service, cell in cells if re.search(words, cell, re.IGNORECASE)}
 
     stopped = services_with(STOPS + "|DATA LOST")
-    require(stopped == services_of(then.stopped()), place, "the grid has other stops")
+    without_storage = services_with("offline|data lost") & {"front"}  # it can still run
+    require(stopped == services_of(then.stopped()) | without_storage, place, "the grid has other stops")
     worse = stopped | services_with("lost")
     require(services_with(FAILS_SOME + "|some fail") == services_of(then.partial) - worse, place,
             "the grid has other lost clients")

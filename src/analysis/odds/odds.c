@@ -100,7 +100,7 @@ static double dependency_fails(struct odds *o, const struct need *need, enum tar
 		if (answer.odds.broken[target] < least)
 			least = answer.odds.broken[target];
 	}
-	return need->all ? at_most_one(sum) : least;
+	return need->all || sv->vital_shards ? at_most_one(sum) : least;
 }
 
 /*
