@@ -159,6 +159,8 @@ static struct equal_changes compare_shard(const struct forecaster *work, uint32_
 	const trouble_set worse = troubles_between(&was, &idle, &is, accepted_pause(sv));
 	trouble_set added = worse | (then.troubles & ~now.troubles);
 
+	if (then.slower > now.slower)
+		added |= TROUBLE_SLOW;
 	if (now.stopped)
 		added &= ~(STOP_TROUBLES | TROUBLE_WAITS);
 	return (struct equal_changes){

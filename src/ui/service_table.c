@@ -123,7 +123,7 @@ static void put_service_row(const struct ui *ui, struct grid *g, struct rect r, 
 static bool keeps_problem(const struct ui *ui, const struct service_change *changes)
 {
 	ARRAY_EACH(change, changes, ui->m->nservices)
-		if (is_problem(news_of_change(change).worst))
+		if (does_damage(change->then.worst))
 			return true;
 	return false;
 }

@@ -145,7 +145,7 @@ static void add_further_count(struct strbuf *sb, const struct model *m, struct s
 	const char *verb = conjugate(predicate, count.n, mood);
 
 	if (count.n > 1)
-		sb_addf(sb, ", %u %s", count.n, verb);
+		sb_addf(sb, previous.n == 1 ? ", %u services %s" : ", %u %s", count.n, verb);
 	else if (previous.n == 1 && previous.first == count.first)
 		sb_addf(sb, " and %s", mood == MOOD_WOULD ? predicate->many : verb);
 	else

@@ -73,7 +73,11 @@ static void add_broken_cell(struct answer_form *a, enum tone tone, const broken_
 	}
 	while (most > 1 && text_cells(name_broken(a, services, nshards, most)) > widest)
 		most--;
-	answer_cell(a, tone, "%s", name_broken(a, services, nshards, most));
+	const char *names = name_broken(a, services, nshards, most);
+
+	if (has_partial_column(a) && services->len > 1 && text_cells(names) > widest)
+		names = count_shards(a, nshards);
+	answer_cell(a, tone, "%s", names);
 }
 
 static void add_damage_cells(struct answer_form *a, const struct set_damage *d)
@@ -177,14 +181,28 @@ static bool waits_as_long(const struct model *m, const struct worst_facts *f,
 	return owner_of_service(m, f->outages->waiting[own->service].delta.pause.cause) != own->service;
 }
 
+static bool is_same_pause(const struct worst_pause *x, const struct worst_pause *y)
+{
+	return x->length == y->length && !memcmp(x->domains, y->domains, sizeof(x->domains));
+}
+
+/* Neighbors with the same pause share a line. */
 static void add_pauses(struct answer_form *a, const struct worst_facts *f)
 {
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
 	VEC_EACH(pause, &f->pauses) {
-		if (waits_as_long(a->model, f, pause))
+		const bool is_last = pause == &f->pauses.at[f->pauses.len - 1];
+
+		if (!waits_as_long(a->model, f, pause))
+			vec_push(&services, pause->service);
+		if (!services.len || (!is_last && is_same_pause(pause, pause + 1)))
 			continue;
 		answer_line(a, LABEL_PAUSES, "%s %s", name_length(a, pause->length),
 		            name_failure(a, pause->domains, pause->ndomains));
-		answer_subject(a, "{service %u}", pause->service);
+		answer_subject(a, "%s", answer_list(a, services.at, services.len, services.len,
+		                                    sb_add_name_of_service));
+		vec_clear(&services);
 	}
 	if (f->has_more_pauses)
 		answer_line(a, LABEL_MORE, "a larger --top names more services that pause");
@@ -249,6 +267,8 @@ static const char *count_damage(struct answer_form *a, const struct set_damage *
 		return count_outage(a, d);
 	if (count_own_shards(a->model) == 1)
 		return answer_text(a, "%s and has data at risk", count_outage(a, d));
+	if (unsafe == count_own_shards(a->model) && unsafe == d->total.count[DAMAGE_STOP])
+		return answer_text(a, "%s and have data at risk", count_outage(a, d));
 	return answer_text(a, "%s, %s %s data at risk", count_outage(a, d),
 	                   d->stopped.len ? answer_text(a, "%u", unsafe) : count_shards(a, unsafe),
 	                   unsafe == 1 ? "has" : "have");
