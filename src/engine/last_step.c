@@ -146,7 +146,8 @@ static void count_change(const struct unvisited *u, const struct shard_change *c
 
 	if (was == is && !passed.now.shared.length) /* the visits changed nothing */
 		return;
-	ret->resumed += writes ? c->n : 0;
+	if (writes && !is_part_of_service(&s->model->services[service]))
+		ret->resumed += c->n;
 	ret->back += writes || reads ? c->n : 0;
 	ret->found += was->data == DATA_LOST && is->data != DATA_LOST ? c->n : 0;
 	ret->leaders += transition_class(s->engine, c->is)->sem->has_leader && was->leader != is->leader

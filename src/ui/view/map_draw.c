@@ -190,6 +190,8 @@ static void put_node_services(const struct ui *ui, struct pen *p, domain_id d)
 	for (uint32_t k = on->first[d]; k < on->first[d + 1]; k++) {
 		uint32_t service = model_service_of(ui->m, on->shards[k]);
 
+		if (is_part_of_service(&ui->m->services[service]))
+			service = owner_of_service(ui->m, service);
 		if (service == last)
 			continue;
 		last = service;

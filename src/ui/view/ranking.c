@@ -73,13 +73,16 @@ static int compare_pairs(const void *x, const void *y)
 static bool find_pairs(struct analysis *a, const struct level_set *levels,
                        ranked_list ret[TARGETS + 1])
 {
+	const struct model *m = engine_model(analysis_engine(a));
 	struct cut_finder *finders[TARGETS];
 	struct table index[TARGETS + 1] = {{0}};
 	bool all = true;
 
 	for (enum target t = 0; t < TARGETS; t++)
 		finders[t] = cut_finder_new(a, t, levels, PAIR);
-	for (uint32_t g = 0; g < engine_model(analysis_engine(a))->nshards; g++)
+	for (uint32_t g = 0; g < m->nshards; g++) {
+		if (is_part_of_service(&m->services[model_service_of(m, g)]))
+			continue;
 		for (enum target t = 0; t < TARGETS; t++) {
 			struct cut_sets cuts;
 
@@ -88,6 +91,7 @@ static bool find_pairs(struct analysis *a, const struct level_set *levels,
 			count_cut_sets(&ret[t], &index[t], &cuts, g);
 			count_cut_sets(&ret[TARGETS], &index[TARGETS], &cuts, g);
 		}
+	}
 	for (int t = 0; t <= TARGETS; t++) {
 		table_release(&index[t]);
 		if (t < TARGETS)

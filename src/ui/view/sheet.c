@@ -132,7 +132,7 @@ int sheet_put_item(const struct ui *ui, const struct sheet *s, size_t row, struc
 
 static const char *column_title(const struct ui *ui, const struct sheet_column *c)
 {
-	bool has_single_shards = ui->m->nshards == ui->m->nservices;
+	bool has_single_shards = count_shown_shards(ui->m) == count_shown_services(ui->m);
 
 	return has_single_shards && c->title_for_services ? c->title_for_services : c->title;
 }
