@@ -20,14 +20,14 @@
  * nothing if everything there is down already.
  */
 enum { LABEL_FORMS = 3 };
-void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
-                          int form);
+void sb_add_failure_label(struct strbuf *sb, const struct model *m,
+                          const struct forecast_total *total, int form);
 /* Adds the longest label that fits, or else the shortest one. */
-void sb_add_failure_label_within(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
-                                 int cells);
+void sb_add_failure_label_within(struct strbuf *sb, const struct model *m,
+                                 const struct forecast_total *total, int cells);
 /* Adds "8 shards stop, 1 may lose 1 s, 3 pause 30 s", or NO_OUTAGE. */
-void sb_add_hurt_shards(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
-                        int cells);
+void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
+                        const struct forecast_total *total, int cells);
 
 /* ---- a service ---- */
 
@@ -39,7 +39,7 @@ void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t se
                            const struct service_condition *c, enum mood mood, int cells);
 /* Adds both as a forecast, or NO_CHANGE, or "runs again". */
 void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
-                             const struct service_change *change, int cells);
+                           const struct service_change *change, int cells);
 
 /*
  * Adds the count of a headline for what is new: "2 services would stop". Returns the worst new

@@ -55,7 +55,8 @@ static void add_shard(struct place_query *r, uint32_t shard, struct quick_foreca
 	is = transition_outcome(r->s->engine, then);
 	now = transition_outcome(r->s->engine, r->s->at[shard]);
 	if (may_harm(now, is, &none))
-		count_harm(r->s->engine, &(struct shard_change){r->s->at[shard], then, shard, 1}, &none, &ret->total);
+		count_harm(r->s->engine, &(struct shard_change){r->s->at[shard], then, shard, 1}, &none,
+		           &ret->total);
 }
 
 /* Consecutive domains, with their range in model_shards_on(): in the place, or above it. */
@@ -247,8 +248,8 @@ static void compare_trial_step(struct place_query *r, struct forecast_job *job, 
 		struct passed_pause passed = passed_to(&u, state_service_of(s, shard));
 
 		if (may_harm(was, is, &passed))
-			count_harm(s->engine, &(struct shard_change){s->at[shard], then->at[shard], shard, 1}, &passed,
-			           &ret->total);
+			count_harm(s->engine, &(struct shard_change){s->at[shard], then->at[shard], shard, 1},
+			           &passed, &ret->total);
 	}
 	ret->is_complete = job->compared == ntouched;
 	if (!ret->is_complete)

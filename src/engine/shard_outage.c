@@ -105,7 +105,7 @@ static void add_stopped_shard(const struct outcome *was, const struct outcome *a
 }
 
 void count_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
-                             struct forecast_total *ret)
+                        struct forecast_total *ret)
 {
 	const struct service *sv = &s->model->services[service];
 	const struct stopping_shard by = find_stopping_shard(s, service);

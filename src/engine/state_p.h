@@ -313,7 +313,7 @@ void stop_with_shard(struct outcome *o, struct stopping_shard by);
  * the transitions of all shards before the step.
  */
 void count_shard_outage(const struct state *s, uint32_t service, const transition_id *before,
-                             struct forecast_total *ret);
+                        struct forecast_total *ret);
 /* Returns the same as find_stopping_shard(), from a cache. It is in need_rto.c. */
 struct stopping_shard state_stopping_shard(const struct state *s, uint32_t service);
 

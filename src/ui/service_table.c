@@ -79,7 +79,7 @@ static struct columns_of_table find_columns(const struct ui *ui, const struct ro
 
 		if (knows_forecasts(ui))
 			sb_add_service_change(&then, ui->m, row->service, change_of_service(ui, row->service),
-			                        ui->w / 3);
+			                      ui->w / 3);
 		widest = larger(widest, cells_of_service_condition(ui, row->service, now,
 		                                                   ui->w - c.now - USUAL_FORECAST_W - 2));
 		longest = larger(longest, text_cells(sb_text(&then)));

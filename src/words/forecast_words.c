@@ -24,8 +24,8 @@ static void add_length_of_pause(struct strbuf *sb, duration pause, bool is_whole
 	sb_addf(sb, " %s", text);
 }
 
-void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
-                          int form)
+void sb_add_failure_label(struct strbuf *sb, const struct model *m,
+                          const struct forecast_total *total, int form)
 {
 	/* Even the shortest labels must not read as the present state. */
 	static const char *const labels[CONDITIONS][LABEL_FORMS] = {
@@ -54,8 +54,8 @@ void sb_add_failure_label(struct strbuf *sb, const struct model *m, const struct
 		sb_addf(sb, " %s", shard_word(m, total->count[DAMAGE_STOP] != 1));
 }
 
-void sb_add_failure_label_within(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
-                                 int cells)
+void sb_add_failure_label_within(struct strbuf *sb, const struct model *m,
+                                 const struct forecast_total *total, int cells)
 {
 	CLEANUP(sb_release) struct strbuf label = {0};
 
@@ -99,8 +99,8 @@ static void add_shard_count(struct strbuf *sb, const struct shard_count *count, 
 }
 
 /* Returns whether all of it fits. The first item is added in any case. */
-static bool add_shard_counts(struct strbuf *sb, const struct model *m, const struct forecast_total *total,
-                             bool has_times, int cells)
+static bool add_shard_counts(struct strbuf *sb, const struct model *m,
+                             const struct forecast_total *total, bool has_times, int cells)
 {
 	const uint32_t *n = total->count;
 	const struct shard_count counts[] = {
@@ -132,7 +132,8 @@ static bool add_shard_counts(struct strbuf *sb, const struct model *m, const str
 	return list.cells >= 0;
 }
 
-void sb_add_hurt_shards(struct strbuf *sb, const struct model *m, const struct forecast_total *total, int cells)
+void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
+                        const struct forecast_total *total, int cells)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 

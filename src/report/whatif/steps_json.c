@@ -289,8 +289,8 @@ static void json_step(struct json *j, struct state *s, const struct step *step,
 	}
 	state_last_delta(s, &turn);
 	json_add(j, "], changed: {stopped: %u, back: %u, lost: %u, found: %u, newest: %u, leaders: %u}",
-	         turn.harm.count[DAMAGE_STOP], turn.back, turn.harm.count[DAMAGE_NO_DATA], turn.found, turn.harm.count[DAMAGE_RECENT_WRITES],
-	         turn.leaders);
+	         turn.harm.count[DAMAGE_STOP], turn.back, turn.harm.count[DAMAGE_NO_DATA], turn.found,
+	         turn.harm.count[DAMAGE_RECENT_WRITES], turn.leaders);
 	load_report_step(r, s, step);
 	json_state(j, s, r);
 	json_close(j);

@@ -43,7 +43,8 @@ static void find_overloads_if_killed(struct ui *ui)
 	if (!m->knows_load ||
 	    (uint64_t)m->nshards * m->nlevels + m->ndomains * (uint64_t)50 > OVERLOAD_WORK)
 		return;
-	present->overloads_if_killed = xcalloc(m->ndomains + m->nshared, sizeof(*present->overloads_if_killed));
+	present->overloads_if_killed = xcalloc(m->ndomains + m->nshared,
+	                                       sizeof(*present->overloads_if_killed));
 	memset(&levels, true, sizeof(levels));
 	each_failure_load(present->loads, ui->state, &levels, NULL, count_overloads, present);
 }

@@ -47,7 +47,7 @@ int cells_of_service_condition(const struct ui *ui, uint32_t service,
 }
 
 void put_service_change(const struct ui *ui, struct pen *p, uint32_t service,
-                          const struct service_change *f)
+                        const struct service_change *f)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	const enum condition c = condition_of_change(f);

@@ -12,7 +12,7 @@ void put_service_condition(const struct ui *ui, struct pen *p, uint32_t service,
 int cells_of_service_condition(const struct ui *ui, uint32_t service,
                                const struct service_condition *c, int most);
 void put_service_change(const struct ui *ui, struct pen *p, uint32_t service,
-                          const struct service_change *f);
+                        const struct service_change *f);
 /* Draws the name for a list in the order of list_shown_services(): "logs", "  its masters". */
 void put_listed_service(const struct ui *ui, struct pen p, uint32_t service);
 

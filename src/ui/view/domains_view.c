@@ -367,8 +367,8 @@ static void update_tree(struct ui *ui, struct rect r)
 static bool compute_tree(struct ui *ui, uint32_t *budget)
 {
 	const struct list *l = &TREE(ui)->list;
-	bool more =
-		selected_domain(ui) != NO_PLACE && forecasts_work_on_total(ui, selected_domain(ui), MARK_KILLED, budget);
+	bool more = selected_domain(ui) != NO_PLACE &&
+	            forecasts_work_on_total(ui, selected_domain(ui), MARK_KILLED, budget);
 
 	for (size_t i = l->top; !more && i < list_end(l); i++)
 		if (TREE(ui)->rows.at[i] != SECTION)

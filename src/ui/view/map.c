@@ -443,7 +443,8 @@ static bool compute_map(struct ui *ui, uint32_t *budget)
 	if (map->service != NO_SERVICE && replica_counts_work(ui, map->service, budget))
 		return true;
 
-	bool more = map_selected(ui) && forecasts_work_on_total(ui, map_selected(ui)->place, MARK_KILLED, budget);
+	bool more = map_selected(ui) &&
+	            forecasts_work_on_total(ui, map_selected(ui)->place, MARK_KILLED, budget);
 
 	for (size_t i = 0; !more && i < map->items.len; i++)
 		if (map->items.at[i].look != MAP_HIDDEN)

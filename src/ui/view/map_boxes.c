@@ -482,8 +482,7 @@ static enum condition danger_of_place(const struct ui *ui, place_id p)
 {
 	const struct forecast_total *i = known_total(ui, p, MARK_KILLED);
 
-	if (!i || domain_status_of(ui, p).mark != MARK_NONE ||
-	    !is_problem(condition_of_total(i)))
+	if (!i || domain_status_of(ui, p).mark != MARK_NONE || !is_problem(condition_of_total(i)))
 		return CONDITION_RUNNING;
 	return condition_of_total(i);
 }

@@ -532,7 +532,8 @@ static bool compute_ranking(struct ui *ui, uint32_t *budget)
 	if (r->stopped)
 		return false;
 	for (; r->next_place < end && *budget; r->next_place++) {
-		if (is_candidate(ui, r->next_place) && forecasts_work_on_total(ui, r->next_place, MARK_KILLED, budget))
+		if (is_candidate(ui, r->next_place) &&
+		    forecasts_work_on_total(ui, r->next_place, MARK_KILLED, budget))
 			return true;
 		*budget -= *budget > 0;
 	}

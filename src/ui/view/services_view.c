@@ -106,7 +106,8 @@ static void find_worst_places(const struct ui *ui, const struct failure_column *
 {
 	const struct model *m = ui->m;
 	CLEANUP(free_pointer) struct step_delta *deltas = xcalloc(m->nservices + 1ul, sizeof(*deltas));
-	CLEANUP(free_pointer) struct forecast_total *worst = xcalloc(m->nservices + 1ul, sizeof(*worst));
+	CLEANUP(free_pointer)
+	struct forecast_total *worst = xcalloc(m->nservices + 1ul, sizeof(*worst));
 
 	for (place_id p = ROOT + 1; p < m->ndomains + m->nshared; p++) {
 		if (!is_in_column(m, column, p) || !failure_by_service(ui->state, p, deltas))

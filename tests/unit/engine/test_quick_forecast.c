@@ -68,7 +68,8 @@ static bool is_long_pause(const struct model *m, uint32_t shard, duration pause)
 }
 
 /* Computes the total by comparing the states. */
-static struct forecast_total true_total(const struct model *m, const struct state *now, const struct state *after, place_id p)
+static struct forecast_total true_total(const struct model *m, const struct state *now,
+                                        const struct state *after, place_id p)
 {
 	struct state *later = later_than(now);
 	struct forecast_total n = {0};
@@ -93,7 +94,8 @@ static struct forecast_total true_total(const struct model *m, const struct stat
 			n.count[DAMAGE_RECENT_WRITES]++;
 			n.rpo = duration_max(n.rpo, b->rpo);
 		}
-		if (is_long_pause(m, g, b->rto) && b->rto != state_outcome(later, g)->rto && is_yes_or_partial(a->writes) && is_yes_or_partial(b->writes)) {
+		if (is_long_pause(m, g, b->rto) && b->rto != state_outcome(later, g)->rto &&
+		    is_yes_or_partial(a->writes) && is_yes_or_partial(b->writes)) {
 			n.count[DAMAGE_PAUSE]++;
 			n.pause = duration_max(n.pause, b->rto);
 		}
@@ -145,7 +147,8 @@ static void total_must_be(struct random_state *w, place_id p, enum mark mark, co
 }
 
 /* Compares the reported effects of a step with the states of all shards before and after it. */
-static void turn_must_be(struct random_state *w, const struct state *after, place_id p, const struct forecast_total *expected)
+static void turn_must_be(struct random_state *w, const struct state *after, place_id p,
+                         const struct forecast_total *expected)
 {
 	struct step_delta turn;
 	uint32_t resumed = 0, rejoined = 0;
@@ -175,8 +178,9 @@ static bool is_unsettled(const struct random_state *w)
 	for (uint32_t g = 0; g < w->t.m->nshards; g++) {
 		const struct outcome *a = state_outcome(w->s, g), *b = state_outcome(later, g);
 
-		changes |= is_yes_or_partial(a->writes) != is_yes_or_partial(b->writes) || is_yes_or_partial(a->reads) != is_yes_or_partial(b->reads)
-			|| a->data != b->data || a->split != b->split || a->status != b->status;
+		changes |= is_yes_or_partial(a->writes) != is_yes_or_partial(b->writes) ||
+		           is_yes_or_partial(a->reads) != is_yes_or_partial(b->reads) ||
+		           a->data != b->data || a->split != b->split || a->status != b->status;
 	}
 	state_free(later);
 	return changes;

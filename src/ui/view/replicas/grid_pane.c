@@ -226,8 +226,7 @@ static void share_rows(const struct ui *ui, int width, int rows, int ret[BLOCKS 
 		needed[GAPS] += needed[i] > 0;
 	}
 	/* a step back is the least news, so it only gets rows that nothing else needs */
-	if (ui->step.heals && !ui->step.typed && needed[PROBLEMS] + 2 > rows &&
-	    needed[FORECAST]) {
+	if (ui->step.heals && !ui->step.typed && needed[PROBLEMS] + 2 > rows && needed[FORECAST]) {
 		needed[FORECAST] = 0;
 		needed[GAPS]--;
 	}

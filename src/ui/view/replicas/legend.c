@@ -46,7 +46,8 @@ static void add_signs_of_matrix(struct legend *legend, const struct ui *ui,
 	list_headers(ui, footer->band, &headers);
 	VEC_EACH(h, &headers)
 		if (forecast_of_place(ui, h->d))
-			legend->conditions[future_of_line(ui, line, forecast_of_place(ui, h->d)).then.worst] = true;
+			legend->conditions[future_of_line(ui, line, forecast_of_place(ui, h->d)).then.worst] =
+				true;
 }
 
 static void add_to_legend(struct legend *legend, const struct ui *ui, const struct shown_line *line)

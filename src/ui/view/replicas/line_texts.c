@@ -144,8 +144,8 @@ static void add_brief_word(struct strbuf *sb, enum condition c, enum mood mood)
 		sb_addc(sb, mood == MOOD_WOULD ? ascii_lower(*word) : *word);
 }
 
-static void add_fitting_word(struct strbuf *sb, const struct ui *ui, const struct service_condition *c,
-                             enum mood mood, int cells)
+static void add_fitting_word(struct strbuf *sb, const struct ui *ui,
+                             const struct service_condition *c, enum mood mood, int cells)
 {
 	enum { MIN_AWAITED_W = 5 }; /* of a name that is shortened */
 	const char *waits = mood == MOOD_IS ? "WAITS FOR " : "waits for ";
@@ -168,8 +168,9 @@ static void add_fitting_word(struct strbuf *sb, const struct ui *ui, const struc
 }
 
 /* Adds "DOWN", or "DOWN in 2 of 6" if that is true of only some of the line's shards. */
-static void add_line_condition(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
-                     const struct service_condition *c, enum mood mood, int cells)
+static void add_line_condition(struct strbuf *sb, const struct ui *ui,
+                               const struct shown_line *line, const struct service_condition *c,
+                               enum mood mood, int cells)
 {
 	CLEANUP(sb_release) struct strbuf word = {0}, part = {0};
 
@@ -208,7 +209,7 @@ static trouble_set find_strains_of_line(const struct ui *ui, const struct shown_
 
 /* `seen`: the troubles that the cell is about. */
 static struct service_condition present_of_line(const struct ui *ui, const struct shown_line *line,
-                                   trouble_set seen)
+                                                trouble_set seen)
 {
 	const struct replicas *v = REPLICAS(ui);
 	struct service_condition sum = {.nworst = 0};
@@ -270,7 +271,8 @@ static enum text_style add_now(struct strbuf *sb, const struct ui *ui,
                                int cells)
 {
 	const bool has_data = REPLICAS(ui)->layout.verdicts[VERDICT_DATA].w > 0;
-	const struct service_condition now = present_of_line(ui, line, has_data ? ~DATA_TROUBLES : ALL_TROUBLES);
+	const struct service_condition now = present_of_line(ui, line,
+	                                                     has_data ? ~DATA_TROUBLES : ALL_TROUBLES);
 
 	add_line_condition(sb, ui, line, &now, MOOD_IS, cells);
 	return condition_inks[now.worst];

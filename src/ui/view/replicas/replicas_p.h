@@ -232,7 +232,7 @@ enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
                                    int cells);
 /* Returns the state of a line after a step, with the effects that the matrix is set to. */
 struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,
-                           const struct cached_forecast *f);
+                                     const struct cached_forecast *f);
 const char *sign_of_condition(const struct ui *ui, enum condition c);
 /* Adds "If zone-a fails", or a shorter wording that fits. */
 void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells);

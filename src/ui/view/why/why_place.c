@@ -40,8 +40,8 @@ void why_write_action(struct ui *ui, enum text_style ink, int width, const char 
  * Writes "If it fails: 3 shards stop". `marked`: number of marked domains, or 0 for a single place.
  * `i` is NULL while the forecast isn't known.
  */
-static void why_write_forecast(struct ui *ui, enum mark mark, size_t marked, const struct forecast_total *i,
-                               int width)
+static void why_write_forecast(struct ui *ui, enum mark mark, size_t marked,
+                               const struct forecast_total *i, int width)
 {
 	const bool fails = mark == MARK_KILLED;
 	const enum condition c = i ? condition_of_total(i) : CONDITION_RUNNING;
@@ -359,7 +359,8 @@ static void write_partitions(struct ui *ui, place_id p, int width)
 			add_partitions_of(&text, ui, d, false);
 		for (size_t i = 0; i < present->members.len; i++)
 			if (present->members.at[i].member == d)
-				add_partitions_of(&text, ui, ui->m->ndomains + present->members.at[i].shared, false);
+				add_partitions_of(&text, ui, ui->m->ndomains + present->members.at[i].shared,
+				                  false);
 	}
 	if (text.len)
 		why_write_wrapped(ui, INK_CUT, width, sb_text(&text));
