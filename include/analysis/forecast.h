@@ -1,5 +1,5 @@
 /*
- * forecast - what steps would do to each shard and each service. It takes them on a copy of a state.
+ * forecast - what steps would do to each shard and each service, found on a copy of a state.
  *
  *	CLEANUP(forecast_release) struct forecast f;
  *

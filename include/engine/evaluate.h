@@ -32,8 +32,6 @@ transition_id state_transition(const struct state *s, uint32_t shard);
  * valid until the engine evaluates another step.
  */
 const uint8_t *transition_gone(struct engine *e, transition_id s);
-/* Returns whether some replicas of the shard can't reach each other. */
-bool evaluate_partitioned(const struct engine *e, transition_id s);
 /*
  * Returns the outcome of a shard if these replicas fail now, without the status.
  * `dependency_limits` has the bits that evaluate_dependency_limits() returns for each dependency,

@@ -60,8 +60,9 @@ void sb_add_services_with(struct strbuf *sb, const struct model *m, struct servi
                           enum condition c, enum mood mood);
 
 /*
- * The same for the services with the worst troubles, [nservices]. Those of an implied service count
- * for its owner. MOOD_IS says of how many services.
+ * Counts the outage and the loss, as in "5 of 8 services stop, 2 lose writes", or else the worst
+ * lesser trouble. `troubles` is [nservices], and an implied service counts for its owner.
+ * MOOD_IS says of how many services.
  */
 void sb_add_overall(struct strbuf *sb, const struct model *m, const trouble_set *troubles,
                     enum mood mood);

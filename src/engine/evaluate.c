@@ -51,11 +51,6 @@ const uint8_t *transition_gone(struct engine *e, transition_id s)
 	return e->gone;
 }
 
-bool evaluate_partitioned(const struct engine *e, transition_id s)
-{
-	return state_after(e, s)->partition != NULL;
-}
-
 /* The input uses `faults` as its memory. */
 static struct step_input input_with_failures(const struct engine *e, transition_id before,
                                              const uint8_t *failures, uint8_t *faults)

@@ -90,7 +90,7 @@ static void add_clause(struct clauses *clauses, trouble_set counted, enum condit
 	clauses->at[clauses->len++] = (struct clause){counted, predicate_of(c)};
 }
 
-/* Chooses what clients notice, and then what is gone for good. `all`: the troubles of any service */
+/* Chooses what clients notice, then what is gone for good. `all`: the troubles of any service */
 static void choose_outage_and_loss(trouble_set all, struct clauses *ret)
 {
 	static const struct predicate offline = {"has data offline", "have data offline",

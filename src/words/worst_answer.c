@@ -142,7 +142,7 @@ static const char *name_length(struct answer_form *a, duration pause)
 	return pause == DURATION_NONE ? "for an unknown time" : answer_text(a, "{time %jd}", pause);
 }
 
-/* Returns the longest pause of a service that is due to a dependency, and that it doesn't accept. */
+/* Returns the longest pause that a service gets from a dependency, and doesn't accept. */
 static struct worst_pause passed_pause_of(const struct worst_facts *f, uint32_t service)
 {
 	const struct write_outage *o = f->outages->waiting ? &f->outages->waiting[service] : NULL;
