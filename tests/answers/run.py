@@ -11,6 +11,7 @@
   pastes.py         filters in pasted commands, and drafts for outputs that can't be checked
   slides.py         the slides of each lesson, compared with `whatif`
   agreement.py      random failures, about which all views must agree
+                    single_failures.py does the same for each single failure, with `worst` and `cuts`
 
 A case in which a tool hangs takes a minute. It is skipped if FAULTLINE_CASES is set to less than 100%.
 """
@@ -37,6 +38,7 @@ import members
 import options as option_cases
 import own_answers
 import pastes
+import single_failures
 import slides
 from mock_tools import MockCase, was_sampled_anew
 from program import Miss, Program
@@ -48,7 +50,8 @@ TALLY = os.path.join(HERE, "../tools/tally")
 def all_cases():
     assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + gate.CASES + exercises.CASES + slides.CASES + option_cases.CASES
-    cases += agreement.CASES + own_answers.CASES + pastes.CASES + fingerprints.CASES
+    cases += own_answers.CASES + pastes.CASES + fingerprints.CASES
+    cases += agreement.CASES + single_failures.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
             cases += kind.read(path)

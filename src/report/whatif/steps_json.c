@@ -7,8 +7,8 @@
 #include "report/report_p.h"
 #include "report/whatif.h"
 #include "report/whatif/whatif_p.h"
-#include "words/start_circle.h"
 #include "words/load_words.h"
+#include "words/reason_words.h"
 #include "words/repair_words.h"
 
 /* ---- steps and states as JSON ---- */
@@ -78,11 +78,11 @@ static void json_members_only_in(struct json *j, const char *key, const struct m
 static void add_explanation(struct strbuf *sb, const struct state *s, uint32_t shard)
 {
 	CLEANUP(shard_why_release) struct shard_why w = explain_shard(s, shard);
-	CLEANUP(sb_release) struct strbuf circle = {0};
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = &w};
 
-	why_sentence(sb, &w);
-	if (why_start_circle(&circle, s, shard))
-		sb_addf(sb, "; %s", sb_text(&circle));
+	list_reasons(&reasons);
+	list_start_circle(&reasons, s);
+	sb_add_reasons(sb, &reasons);
 }
 
 void json_outcome(struct json *j, const struct state *s, uint32_t shard)
@@ -289,8 +289,8 @@ static void json_step(struct json *j, struct state *s, const struct step *step,
 	}
 	state_last_delta(s, &turn);
 	json_add(j, "], changed: {stopped: %u, back: %u, lost: %u, found: %u, newest: %u, leaders: %u}",
-	         turn.took.stops, turn.back, turn.took.lost, turn.found, turn.took.newest,
-	         turn.leaders);
+	         turn.harm.count[DAMAGE_STOP], turn.back, turn.harm.count[DAMAGE_NO_DATA], turn.found,
+	         turn.harm.count[DAMAGE_RECENT_WRITES], turn.leaders);
 	load_report_step(r, s, step);
 	json_state(j, s, r);
 	json_close(j);

@@ -180,7 +180,7 @@ static void compare_trials(const struct analysed *f, struct analysis *a, struct 
 }
 
 /* Forecasts don't take the step if no service needs another. */
-static void compare_forecasts(const struct analysed *f, const struct state *start, struct rng *r,
+static void check_forecasts(const struct analysed *f, const struct state *start, struct rng *r,
                               uint64_t seed)
 {
 	const place_id place = random_domain(f->model, r);
@@ -214,7 +214,7 @@ static void stand_ins__have_the_outcomes_of_the_real_replicas(void **unused)
 			compare_steps(&f, start, &r, seed);
 			compare_failures(&f, start, &r, seed);
 			compare_trials(&f, a, &r, seed);
-			compare_forecasts(&f, start, &r, seed);
+			check_forecasts(&f, start, &r, seed);
 		}
 		analysis_free(a);
 		state_free(start);
@@ -242,11 +242,10 @@ static size_t count_transitions_of_forecasts(uint32_t machines)
 	begin_fleet(&f, machines, "stateless");
 	struct state *s = state_new(f.engine);
 	for (domain_id d = 1; d < f.model->ndomains; d++) {
-		struct impact impact = {.known = false};
+		const struct forecast_total total = total_if_marked(s, d, MARK_KILLED);
 
-		for (uint64_t cursor = 0; !impact.known;)
-			state_impact(s, d, MARK_KILLED, &impact, &cursor, UINT32_MAX);
-		assert_int_equal(impact.worse[STATUS_DEGRADED], 2);
+		assert_int_equal(total.working_there, 2);
+		assert_int_equal(total.count[DAMAGE_STOP], 0);
 	}
 	const size_t n = engine_transition_count(f.engine);
 	state_free(s);
