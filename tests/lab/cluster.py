@@ -67,7 +67,8 @@ class Cluster:
     notices = 0.0               # seconds after which the tools themselves show a failure
     asks_members = False        # whether `can --settled` asks each member
     shows_positions = True      # whether it can then compare what they have applied
-    scheme = ''                 # what precedes a member's name in its address
+    url = '{}'                  # a member's address for --connect
+    forgets = False             # whether a member that is down is missing from all outputs
     # For rolling.py.
     log_ports: list[int] = []   # over which members copy data; without them, it can't be restarted
     is_asynchronous = False     # whether a leader that fails loses acknowledged writes

@@ -16,6 +16,8 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 import play
+import systems
+from clients import Clients
 from cluster import Cluster, must, retry
 from explorer import Explorer
 from judge import BUSY
@@ -54,8 +56,10 @@ def judge_outputs(program: str, record: dict[str, Any]) -> list[str]:
                     file.write(text)
             found, error = members_in(program, list(reading['outputs']), directory)
         dead = [name for name in found if found[name] != 'up']
-        if not has_exactly(list(found), list(record['members'].values())) or not has_exactly(
-                dead, [record['members'][member] for member in reading['down']]):
+        listed = {member: names for member, names in record['members'].items()
+                  if not (record.get('forgets') and member in reading['down'])}
+        if not has_exactly(list(found), list(listed.values())) or not has_exactly(
+                dead, [listed[member] for member in reading['down'] if member in listed]):
             result.append(f'{state_of(reading)}: the printed commands show {found or error}')
     return result
 
@@ -183,7 +187,7 @@ class Operator:
         found = re.search(r'^already down: (.*)', done.stdout, re.M)
         if done.returncode and not found:
             return [f'nothing: {done.stderr.strip()[-300:]}']
-        return re.split(', | and ', found[1]) if found else []
+        return [name for name in re.split(', | and ', found[1]) if 'stopped replica' not in name] if found else []
 
     # ---- can ----
 
@@ -191,7 +195,7 @@ class Operator:
         """Asks about a member that is up."""
         cluster = self.cluster
         member = next(member for member in reversed(cluster.members_to_kill()) if member not in reading.down)
-        words = [cluster.export, *(cluster.scheme + name for name in cluster.machines),
+        words = [cluster.export, *(cluster.url.format(name) for name in cluster.machines),
                  *(f'{word}={value}' for word, value in cluster.words.items())]
         done = self.run('faultline', 'can', 'drain', member, '--connect', ' '.join(words), '--settled', '--pause', '1h',
                         *([] if reading.down else ['--wait', '30s']))
@@ -227,6 +231,9 @@ def read(placement: Placement, logs: str) -> None:
     player = play.begin(placement, logs, is_read=True)
     cluster = player.cluster
     operator = Operator(cluster, logs)
+    for shard in placement.roles:
+        if cluster.asks_members and systems.is_played(placement, shard):
+            Clients(cluster, shard)     # positions must move
     explorer = operator.watch()
 
     def settled() -> None:
@@ -250,7 +257,7 @@ def read(placement: Placement, logs: str) -> None:
         print(explorer.screen(), explorer.before, file=sys.stderr)
         explorer.end()
     print(json.dumps({'members': {member: sorted(cluster.known_as(member)) for member in members}, 'notices': cluster.notices,
-                      'readings': [asdict(reading) for reading in readings]}), flush=True)
+                      'forgets': cluster.forgets, 'readings': [asdict(reading) for reading in readings]}), flush=True)
 
 
 if __name__ == '__main__':

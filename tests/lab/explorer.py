@@ -64,8 +64,8 @@ class Explorer:
         return '\n'.join(''.join(row).rstrip() for row in rows)
 
     def dead(self) -> set[str]:
-        """The machines that it shows as down."""
-        return set(re.findall(r'(\S+) +DEAD\b', self.screen()))
+        """The machines that it shows as down, on the map or above the grid of replicas."""
+        return set(re.findall(r'(\S+)(?: +DEAD\b| ✕)', self.screen()))
 
     def end(self) -> None:
         self.process.kill()

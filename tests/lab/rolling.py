@@ -27,7 +27,7 @@ from truth import Truth, log
 
 PAGE = f'{os.path.dirname(os.path.abspath(__file__))}/../../docs/maintenance.md'
 OUTAGE = 10.0       # seconds without an acknowledged write, unless the script accepts a longer pause
-ASKING = 10.0       # seconds before a no of --wait in which the cluster was read, unless questions take longer
+ASKING = 10.0       # seconds before a no of --wait in which the cluster was read, unless the last question took longer
 UNSENT = 1.0        # seconds of writes that an asynchronous leader may take with it
 STUCK = 240.0       # seconds without a reboot after which the lab gives up
 SSH = """#!/bin/sh
@@ -215,7 +215,7 @@ class Restart:
     def follow_answers(self, script: 'subprocess.Popen[str]') -> None:
         """--wait only prints a no that differs from the one before."""
         assert script.stdout
-        asked, hands_over = 0.0, False
+        asked, hands_over, asking = 0.0, False, ASKING
         for line in script.stdout:
             log(line.rstrip())
             label, _, text = line.rstrip().partition(': ')
@@ -223,9 +223,10 @@ class Restart:
                 asked, hands_over = time.monotonic(), False
             elif label == 'json':
                 answer = json.loads(text)
+                asking = max(ASKING, time.monotonic() - asked)
                 hands_over = answer.get('settled') and any(first['do'] == 'hand-over' for first in answer['first'])
             elif label == 'no':
-                self.count_no(max(asked, time.monotonic() - max([ASKING, *self.times_to_yes])))
+                self.count_no(max(asked, time.monotonic() - asking))
             elif label == 'status' and text == '0':
                 self.count_yes(asked)
             elif label == 'status' and hands_over:

@@ -38,6 +38,7 @@ class GroupReplication(MysqlClients):
     export = 'mysql'
     example = 'mysql-3.yaml'
     asks_members = True
+    forgets = True
     others = ['mysqlsh']
 
     def start_server(self, member: str, *options: str) -> None:

@@ -111,6 +111,9 @@ class Database(Cluster):
         reached = set(self.on()) - self.machines[leader].cuts
         return reached & set(self.placement.roles[self.shard()]) <= {leader, *self.standbys()}
 
+    def is_whole(self) -> bool:
+        return bool(self.leader()) and self.settled()
+
     def most_advanced(self, members: list[str]) -> str:
         """The standby that has received the most."""
         def position(member: str) -> int:

@@ -28,7 +28,7 @@ class Vault(AutopilotCluster):
     export = 'vault'
     example = 'vault-3.yaml'
     asks_members = True
-    scheme = 'http://'
+    url = 'http://{}:8200'
     notices = 10.0
 
     def __init__(self, placement: Placement) -> None:
