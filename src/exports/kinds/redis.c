@@ -682,22 +682,15 @@ static void join_sentinel_rows(struct reader *r)
 
 static const struct export_shape redis_shapes[] = {
 	{.name = "nodes", .fits = is_cluster_node_line, .read = read_cluster_nodes},
-	{.name = "check",
-     .fits = is_checked_node_line,
-     .read = read_cluster_check,
-     .marks = {"^>>> Performing Cluster Check", "^slots:* slots) ", "* -> * keys | * slots | "}},
+	{.name = "check", .fits = is_checked_node_line, .read = read_cluster_check,
+	 .marks = {"^>>> Performing Cluster Check", "^slots:* slots) ", "* -> * keys | * slots | "}},
 	{.name = "info", .marks = {"^cluster_state:"}},
 	{.name = "info", .marks = {"1) \"slots\"", "1# \"slots\"", "^1) 1) (integer) "}},
-	{.name = "sentinel",
-     .form = FORM_JSON,
-     .read = read_sentinel_json,
-     .marks = {"[].name [].runid [].flags"}},
+	{.name = "sentinel", .form = FORM_JSON, .read = read_sentinel_json,
+	 .marks = {"[].name [].runid [].flags"}},
 	/* many replies have an ID in a line of its own; read_sentinel_text() refuses all others */
-	{.name = "sentinel-text",
-     .marks = {"^runid", "\"runid\""},
-     .fits = is_node_id,
-     .single_words = true,
-     .read = read_sentinel_text},
+	{.name = "sentinel-text", .marks = {"^runid", "\"runid\""}, .fits = is_node_id,
+	 .single_words = true, .read = read_sentinel_text},
 	{.name = "replication", .marks = {"^connected_slaves:"}},
 	{.name = NULL},
 };
