@@ -126,7 +126,7 @@ class Restart:
 
     def wait_until_settled(self) -> None:
         began = time.monotonic()
-        retry(lambda: must(self.truth.last_settled > max(began, self.truth.last_unsettled + 2)), STUCK, 'the cluster did not settle')
+        retry(lambda: must(self.truth.last_settled > max(began, self.truth.last_unsettled + 1)), STUCK, 'the cluster did not settle')
 
     # ---- faults ----
 

@@ -52,9 +52,9 @@ class Truth:
         while True:
             began = time.monotonic()
             trouble, highest = self.look()
-            if trouble:
+            if trouble or before:       # it can have lasted until this look
                 self.last_unsettled = time.monotonic()
-            else:
+            if not trouble:
                 self.last_settled = began
             if trouble != before:
                 log(f'truth: {trouble or "settled"}')
@@ -63,5 +63,4 @@ class Truth:
             self.required = highest
 
     def is_settled_since(self, moment: float) -> bool:
-        """A trouble can have lasted until the look after the last one that found it."""
-        return self.last_unsettled + EVERY < moment and self.last_unsettled < self.last_settled
+        return self.last_unsettled < moment and self.last_unsettled < self.last_settled
