@@ -68,7 +68,7 @@ class Cluster:
     asks_members = False        # whether `can --settled` asks each member
     shows_positions = True      # whether it can then compare what they have applied
     url = '{}'                  # a member's address for --connect
-    forgets = False             # whether a member that is down is missing from all outputs
+    forgets = False             # whether a member that is down can be missing from all outputs
     # For rolling.py.
     log_ports: list[int] = []   # over which members copy data; without them, it can't be restarted
     is_asynchronous = False     # whether a leader that fails loses acknowledged writes

@@ -57,7 +57,7 @@ def judge_outputs(program: str, record: dict[str, Any]) -> list[str]:
             found, error = members_in(program, list(reading['outputs']), directory)
         dead = [name for name in found if found[name] != 'up']
         listed = {member: names for member, names in record['members'].items()
-                  if not (record.get('forgets') and member in reading['down'])}
+                  if not (record.get('forgets') and member in reading['down'] and found.keys().isdisjoint(names))}
         if not has_exactly(list(found), list(listed.values())) or not has_exactly(
                 dead, [listed[member] for member in reading['down'] if member in listed]):
             result.append(f'{state_of(reading)}: the printed commands show {found or error}')
