@@ -78,6 +78,7 @@ struct doubt {
 	 * that elsewhere, and the doubt decides whether it may.
 	 */
 	const char *restarts;
+	const char *workload; /* "NAME.NAMESPACE" if it is about the pods of one, or NULL */
 	/*
 	 * For READING_LOCATION; can be LEVEL_SHARED. For READING_PLACE, the level of the zones among
 	 * which a provider has chosen, or 0 if replicas are on any machine in their domains.
@@ -114,8 +115,6 @@ const struct doubt *first_doubt_from(const struct model *m, uint32_t service);
  * Returns false if there is none.
  */
 bool model_assume(struct model *m, const char *pattern);
-/* Returns "NAME.NAMESPACE" for a doubt about the pods of one Kubernetes workload, or NULL. */
-const char *workload_of_doubt(const struct doubt *d);
 /* Returns whether nothing shows which member of a service leads. */
 bool is_leader_unknown(const struct model *m, uint32_t service);
 

@@ -16,14 +16,16 @@ enum resolve_result { RESOLVE_OK, RESOLVE_UNKNOWN, RESOLVE_AMBIGUOUS };
 enum resolve_result resolve_place(const struct model *m, const char *ref, size_t len, place_id *ret,
                                   place_id *ret_candidates, size_t max, size_t *ret_ncandidates);
 
-/*
- * Returns an error message for an unknown or ambiguous reference, with suggestions or candidates.
- * It is allocated in `arena` and has no control characters. *ret_identity gets the first released
- * wording, for the identity of a finding (base/diag.h), and may be NULL.
- */
-const char *resolve_why(const struct model *m, const char *ref, size_t len, struct arena *arena,
-                        const char **ret_identity);
-/* Such a message may end with this, and some names that exist. They aren't part of an identity. */
+/* Why a reference is unknown or ambiguous. The texts have no control characters. */
+struct name_error {
+	const char *headline; /* with suggestions or candidates */
+	const char *examples; /* some names that exist, if there is no suggestion; or NULL */
+	const char *message;  /* both together */
+	const char *identity; /* of a finding: see base/diag.h */
+};
+struct name_error resolve_why(const struct model *m, const char *ref, size_t len,
+                              struct arena *arena);
+/* Between the two parts of the message. SQLite passes on an error only as one text. */
 #define BEFORE_EXAMPLE_NAMES "; the topology has "
 
 /*

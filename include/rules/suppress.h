@@ -36,8 +36,10 @@ static inline void selection_release(struct selection *s)
 	arena_release(&s->arena);
 }
 
-/* Returns whether a word is a code or a prefix of codes. If not, appends the reason to `why`. */
-bool code_is_known(const char *word, size_t len, struct strbuf *why);
+/* Returns whether a word is a code, or the start of one. */
+bool code_is_known(const char *word, size_t len);
+/* Adds one that isn't, with a correction: "'FL4O1'; did you mean 'FL401'?". */
+void sb_add_unknown_code(struct strbuf *sb, const char *word, size_t len);
 /*
  * Returns whether a code, or all codes with a prefix, are file errors. These can't be ignored or
  * get another severity.

@@ -24,7 +24,7 @@ void assume_stoppable_pods(struct model *m)
 	CLEANUP(repository_settings_release) struct repository_settings all = {0};
 
 	ARRAY_EACH(d, m->doubts, m->ndoubts) {
-		const char *workload = d->is_of_exports ? workload_of_doubt(d) : NULL;
+		const char *workload = d->is_of_exports ? d->workload : NULL;
 		const struct settings_file *nearest = workload ? settings_for(&all, "-") : NULL;
 
 		if (nearest && may_stop(&nearest->workloads, workload))
@@ -37,7 +37,7 @@ bool let_workload_stop(struct model *m, const char *name)
 	bool found = false;
 
 	ARRAY_EACH(d, m->doubts, m->ndoubts) {
-		const char *workload = workload_of_doubt(d);
+		const char *workload = d->workload;
 
 		if (workload && !strcmp(workload, name))
 			found = d->is_assumed = true;

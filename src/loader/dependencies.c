@@ -79,7 +79,7 @@ void read_needs(struct loader *l, void *target, const struct field *field)
 		struct need_text text = {0};
 
 		if (is_at(l, EVENT_SCALAR) && !is_empty_value(l))
-			text.mode = take_text(l, need_record.expected);
+			text.mode = take_text_or(l, need_record.expected, SHAPE_MAPPING);
 		else
 			record_read(l, &need_record, &text, NULL);
 		need.mode = read_mode(l, text.mode);

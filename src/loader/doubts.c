@@ -73,6 +73,20 @@ static bool changes_outcomes(enum doubt_reading reading)
 	       reading != READING_LEADER;
 }
 
+/* In the file format, the key "kubernetes-NAME.NAMESPACE" says which workload a doubt is about. */
+static const char *read_workload(const struct doubt *d)
+{
+	static const char prefix[] = "kubernetes-", budget[] = "kubernetes-budget-";
+
+	if (strncmp(d->id, prefix, strlen(prefix)) != 0 || !strchr(d->id, '.'))
+		return NULL;
+	const bool may_be_budget = !strncmp(d->id, budget, strlen(budget)) && !d->restarts;
+
+	if (d->reading == READING_EVICTION || (d->reading == READING_MORE && !may_be_budget))
+		return d->id + strlen(prefix);
+	return NULL;
+}
+
 void add_stated_doubt(struct loader *l, const struct stated_doubt *stated)
 {
 	struct arena *arena = &l->builder.model->arena;
@@ -87,6 +101,7 @@ void add_stated_doubt(struct loader *l, const struct stated_doubt *stated)
 		.run = copy_text(arena, from->run), .fix = copy_text(arena, from->fix),
 		.reading = from->reading, .spare = from->spare, .is_movable = from->is_movable,
 		.restarts = copy_text(arena, from->restarts),
+		.workload = copy_text(arena, read_workload(from)),
 		.is_plausible = changes_outcomes(from->reading),
 		.is_listed = from->text != NULL,
 		.is_of_exports = !stated->is_written || l->source->is_imported,

@@ -33,7 +33,7 @@ static void read_roles(struct loader *l, void *target, const struct field *field
 	struct src_pos *place = FIELD_TARGET(target, field);
 
 	*place = current_event(l)->pos;
-	if (!list_begin(l, "a list of roles"))
+	if (!list_begin(l, "a list of roles", SHAPE_LIST))
 		return;
 	while (list_more(l)) {
 		struct scalar s = take_text(l, "a role");

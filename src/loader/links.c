@@ -16,7 +16,7 @@ static void read_between(struct loader *l, void *target, const struct field *fie
 
 	(void)field;
 	text->pos = current_event(l)->pos;
-	if (list_begin(l, "a list of two domains"))
+	if (list_begin(l, "a list of two domains", SHAPE_OF_NAMES))
 		while (list_more(l))
 			take_domains(l, &text->between);
 	text->errors = l->errors.count - before;
@@ -93,7 +93,7 @@ void read_links(struct loader *l)
 	while (section_next(l, SECTION_LINKS, &next_file))
 		if (is_empty_value(l))
 			events_next(l->events);
-		else if (list_begin(l, "a list of links"))
+		else if (list_begin(l, "a list of links", SHAPE_LIST))
 			while (list_more(l))
 				read_link(l, &links);
 	m->links = ARENA_MOVE(&m->arena, &links.all, &m->nlinks);

@@ -40,11 +40,17 @@ struct mapping {
 	VEC(struct tape_range) merges; /* mappings to merge, the next one last */
 };
 
+/* What a value should have been, which decides the hint for one of another type. */
+enum value_shape {
+	SHAPE_TEXT = 0, SHAPE_LIST = 1, SHAPE_MAPPING = 2,
+	SHAPE_OF_NAMES = 4, SHAPE_OF_REPLICAS = 8, SHAPE_OF_STEPS = 16, /* its items */
+};
+
 /*
  * Starts a mapping. An empty value is the same as {}. For anything else, it reports that `expected`
  * is missing, skips the value and returns false.
  */
-bool mapping_begin(struct loader *l, struct mapping *map, const char *expected);
+bool mapping_begin(struct loader *l, struct mapping *map, const char *expected, unsigned shapes);
 /*
  * Goes to the next key, which is a scalar. The caller must consume the key and its value. At the
  * end, it releases `map` and returns false.
@@ -441,7 +447,7 @@ const char *names_with_commas(struct loader *l, const char *text);
 /* Returns whether `name` is one of several names in a text without commas. */
 bool is_listed_name(const char *names, const char *name);
 /* Reports that the current value isn't `expected`, such as "a list of names", and skips it. */
-void report_wrong_type(struct loader *l, const char *expected);
+void report_wrong_type(struct loader *l, const char *expected, unsigned shapes);
 /* Returns the length of the key at the start of a text, up to a space or something like a colon. */
 size_t key_length(const char *text);
 /* Adds the hint that the key at the start of `text` needs a colon and a space. */
@@ -455,7 +461,7 @@ void hint_missing_colon(struct loader *l, struct diag *d, const char *text);
  * Starts a list, or reports an error and skips the value. While list_more() returns true, the
  * caller must consume an item.
  */
-bool list_begin(struct loader *l, const char *expected);
+bool list_begin(struct loader *l, const char *expected, unsigned shapes);
 bool list_more(struct loader *l);
 /* Iterates over the items of a list, or over a single value. The body consumes the item. */
 #define ITEMS_EACH(l) \
@@ -466,6 +472,8 @@ bool list_more(struct loader *l);
  * error and returns a NULL text.
  */
 struct scalar take_text(struct loader *l, const char *expected);
+/* The same where the caller accepts other shapes, too. */
+struct scalar take_text_or(struct loader *l, const char *expected, unsigned shapes);
 /* Appends the valid texts of a list, or a single one. `expected` describes it: "the path of a file". */
 void take_texts(struct loader *l, setting_list *ret, const char *expected);
 /* Reports an invalid name. `what` is its kind, such as "domain". */

@@ -16,14 +16,14 @@ void report_duplicate(struct loader *l, enum load_code code, const char *name, s
 
 /* ---- pairs ---- */
 
-bool mapping_begin(struct loader *l, struct mapping *map, const char *expected)
+bool mapping_begin(struct loader *l, struct mapping *map, const char *expected, unsigned shapes)
 {
 	*map = (struct mapping){.empty = is_empty_value(l)};
 	if (map->empty || is_at(l, EVENT_MAPPING)) {
 		events_next(l->events);
 		return true;
 	}
-	report_wrong_type(l, expected);
+	report_wrong_type(l, expected, SHAPE_MAPPING | shapes);
 	map->empty = true;
 	return false;
 }
@@ -170,12 +170,14 @@ static bool next_entry(struct loader *l, struct entries *e)
 
 bool entries_next(struct loader *l, struct entries *e)
 {
+	const unsigned shapes = e->section == SECTION_SCENARIOS ? SHAPE_OF_STEPS : SHAPE_MAPPING;
+
 	for (bool more = true; more;) {
 		if (next_entry(l, e))
 			return true;
 		/* parts of the section that aren't mappings are reported and skipped */
 		while ((more = e->expected && section_next(l, e->section, &e->next_file)) &&
-		       !mapping_begin(l, &e->map, e->expected))
+		       !mapping_begin(l, &e->map, e->expected, shapes))
 			l->errors.incomplete = true;
 	}
 	table_release(&e->seen);
@@ -187,6 +189,6 @@ struct entries entries_begin(struct loader *l, const char *expected)
 {
 	struct entries e = {0};
 
-	mapping_begin(l, &e.map, expected);
+	mapping_begin(l, &e.map, expected, SHAPE_MAPPING);
 	return e;
 }

@@ -194,7 +194,7 @@ void record_read(struct loader *l, const struct record *record, void *target, st
 
 	const struct field *field = field_without_colon(l, record);
 	struct src_pos pos = current_event(l)->pos;
-	if (!mapping_begin(l, &map, record->expected)) {
+	if (!mapping_begin(l, &map, record->expected, SHAPE_MAPPING)) {
 		struct diag *d = field ? load_error_at(&l->errors, pos) : NULL;
 		if (d)
 			hint_missing_colon(l, d, field->name);

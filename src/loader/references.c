@@ -36,22 +36,19 @@ static struct cached_ref *cached_ref(struct loader *l, const char *text, size_t 
 struct diag *report_place(struct loader *l, const struct model *m, enum load_code code,
                           const char *text, size_t len, struct src_pos pos)
 {
-	const char *identity, *why = resolve_why(m, text, len, &l->arena, &identity);
-	const char *examples = strstr(why, BEFORE_EXAMPLE_NAMES);
-	const size_t headline = examples ? (size_t)(examples - why) : strlen(why);
-	struct diag *d = error_at(l, code, pos, "%.*s", (int)headline, why);
+	const struct name_error error = resolve_why(m, text, len, &l->arena);
+	struct diag *d = error_at(l, code, pos, "%s", error.headline);
 	const char *name = arena_strndup(&l->arena, text, len);
 	const char *listed = code == UNKNOWN_DOMAIN ? names_with_commas(l, name) : NULL;
 	const char *range = code == UNKNOWN_DOMAIN ? with_own_ranges(l, text, len) : NULL;
 
-	load_error_identity(&l->errors, d, "%s", identity);
+	load_error_identity(&l->errors, d, "%s", error.identity);
 	if (range)
 		add_hint(l, d, "for a range, write %s", range);
 	else if (listed)
 		add_hint(l, d, "are commas missing? Write %s", listed);
-	else if (examples)
-		add_hint(l, d, "add it to the topology, which has %s",
-		         examples + strlen(BEFORE_EXAMPLE_NAMES));
+	else if (error.examples)
+		add_hint(l, d, "add it to the topology, which has %s", error.examples);
 	return d;
 }
 
@@ -196,7 +193,7 @@ void take_domains(struct loader *l, domain_list *domains)
 	const struct node_event *ev = current_event(l);
 
 	if (ev->kind != EVENT_SCALAR || is_empty_value(l)) {
-		report_wrong_type(l, "the name of a domain");
+		report_wrong_type(l, "the name of a domain", SHAPE_TEXT);
 		return;
 	}
 	if (memchr(ev->text, '(', ev->len)) {

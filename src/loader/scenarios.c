@@ -86,7 +86,7 @@ static void read_scenario(struct loader *l, struct scenario_reader *p, const str
 	check_name(l, "scenario", entry->name, entry->len, entry->pos);
 	if (is_empty_value(l))
 		events_next(l->events);
-	else if (list_begin(l, "a list of steps"))
+	else if (list_begin(l, "a list of steps", SHAPE_OF_STEPS))
 		while (list_more(l)) {
 			/* Read an item, which can be several steps. Its text belongs to the first of them. */
 			struct played_text text = {0};
@@ -361,7 +361,7 @@ static void read_lesson_step(struct loader *l, struct scenario_reader *p)
 	size_t before = l->errors.count;
 
 	if (!is_at(l, EVENT_MAPPING) && !is_empty_value(l)) {
-		report_wrong_type(l, lesson_record.expected);
+		report_wrong_type(l, lesson_record.expected, SHAPE_MAPPING);
 		return;
 	}
 	record_read(l, &lesson_record, &text, seen);
@@ -380,7 +380,7 @@ void read_lesson(struct loader *l)
 		return;
 	if (is_empty_value(l))
 		events_next(l->events);
-	else if (list_begin(l, "a list of a lesson's steps"))
+	else if (list_begin(l, "a list of a lesson's steps", SHAPE_OF_STEPS))
 		while (list_more(l))
 			read_lesson_step(l, &p);
 	m->lesson = ARENA_MOVE(&m->arena, &p.lesson, &m->nlesson);

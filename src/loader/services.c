@@ -253,7 +253,7 @@ static bool skip_misplaced_field(struct loader *l, const struct entry *entry)
 	} else {
 		struct src_pos pos = current_event(l)->pos;
 
-		report_wrong_type(l, service_record.expected);
+		report_wrong_type(l, service_record.expected, SHAPE_MAPPING);
 		d = load_error_at(&l->errors, pos);
 	}
 	if (d)

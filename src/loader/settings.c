@@ -60,7 +60,7 @@ static void read_severity(struct loader *l, void *target, const struct field *fi
 			continue;
 		}
 		struct scalar severity =
-			take_text(l, "a severity, or a mapping from patterns to severities");
+			take_text_or(l, "a severity, or a mapping from patterns to severities", SHAPE_MAPPING);
 		if (severity.text)
 			vec_push(&s->codes, (struct code_settings){.code = code, .severity = severity});
 	}

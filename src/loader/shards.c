@@ -158,7 +158,7 @@ static void read_replica_list(struct loader *l, const char *name, size_t len, st
 	if (is_empty_value(l)) {
 		l->key_without_value = pos;
 		events_next(l->events);
-	} else if (list_begin(l, "a list of replicas")) {
+	} else if (list_begin(l, "a list of replicas", SHAPE_OF_REPLICAS)) {
 		while (list_more(l)) {
 			struct src_pos own = current_event(l)->pos;
 			if (is_at(l, EVENT_MAPPING)) {
@@ -167,7 +167,7 @@ static void read_replica_list(struct loader *l, const char *name, size_t len, st
 				take_domains(l, &l->places);
 				set_missing_roles(l, ROLE_UNSET, own);
 			} else {
-				report_wrong_type(l, replica_record.expected);
+				report_wrong_type(l, replica_record.expected, SHAPE_MAPPING);
 			}
 		}
 		order_by_role(l, l->roles.at, l->places.at, l->roles.len);
@@ -300,7 +300,7 @@ struct src_pos read_shards(struct loader *l, const char *service)
 	struct shard_names names = {.first = first, .indexed = first};
 	struct mapping map;
 
-	if (!mapping_begin(l, &map, MSG_A_SHARD_MAPPING))
+	if (!mapping_begin(l, &map, MSG_A_SHARD_MAPPING, SHAPE_MAPPING))
 		return names.rule;
 	while (mapping_next(l, &map)) {
 		struct src_pos pos = current_event(l)->pos;

@@ -92,7 +92,7 @@ static void read_members(struct loader *l, struct shared *s)
 
 	if (is_empty_value(l))
 		events_next(l->events);
-	else if (list_begin(l, "a list of domains"))
+	else if (list_begin(l, "a list of domains", SHAPE_OF_NAMES))
 		while (list_more(l)) {
 			size_t before = members.len;
 			struct src_pos pos = current_event(l)->pos;

@@ -122,7 +122,7 @@ void read_levels(struct loader *l, void *target, const struct field *field)
 	struct src_pos pos = current_event(l)->pos;
 
 	(void)target, (void)field;
-	if (!list_begin(l, "a list of levels, the widest first"))
+	if (!list_begin(l, "a list of levels, the widest first", SHAPE_OF_NAMES))
 		return;
 	while (list_more(l))
 		add_level(l, &levels);
@@ -364,11 +364,11 @@ static void read_children(struct loader *l, unsigned level)
 				continue;
 			}
 			pos = current_event(l)->pos;
-			report_wrong_type(l, "the name of a domain without children");
+			report_wrong_type(l, "the name of a domain without children", SHAPE_TEXT);
 			hint_at(l, pos, "without the '-', write each name as a key, as in 'az-1: [n1, n2]'");
 			l->errors.incomplete = true;
 		}
-	} else if (mapping_begin(l, &map, "the domains inside: a mapping, or a list of names")) {
+	} else if (mapping_begin(l, &map, "the domains inside: a mapping, or a list of names", SHAPE_LIST | SHAPE_OF_NAMES)) {
 		while (mapping_next(l, &map))
 			read_domain(l, level, map.merging, false);
 	} else {

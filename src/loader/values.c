@@ -6,10 +6,10 @@
 #include "base/text.h"
 #include "loader/loader_p.h"
 
-bool list_begin(struct loader *l, const char *expected)
+bool list_begin(struct loader *l, const char *expected, unsigned shapes)
 {
 	if (!is_at(l, EVENT_LIST)) {
-		report_wrong_type(l, expected);
+		report_wrong_type(l, expected, SHAPE_LIST | shapes);
 		return false;
 	}
 	events_next(l->events);
@@ -26,13 +26,13 @@ bool list_more(struct loader *l)
 	return false;
 }
 
-struct scalar take_text(struct loader *l, const char *expected)
+struct scalar take_text_or(struct loader *l, const char *expected, unsigned shapes)
 {
 	const struct node_event *ev = current_event(l);
 	struct scalar s = {0};
 
 	if (!is_at(l, EVENT_SCALAR) || is_empty_value(l)) {
-		report_wrong_type(l, expected);
+		report_wrong_type(l, expected, shapes);
 		return s;
 	}
 	if (memchr(ev->text, '\0', ev->len))
@@ -43,12 +43,19 @@ struct scalar take_text(struct loader *l, const char *expected)
 	return s;
 }
 
+struct scalar take_text(struct loader *l, const char *expected)
+{
+	return take_text_or(l, expected, SHAPE_TEXT);
+}
+
 void take_texts(struct loader *l, setting_list *ret, const char *expected)
 {
-	if (!is_at(l, EVENT_LIST))
+	const unsigned shapes = is_at(l, EVENT_LIST) ? SHAPE_TEXT : SHAPE_LIST;
+
+	if (shapes == SHAPE_LIST)
 		expected = arena_printf(&l->arena, "%s, or a list of them", expected);
 	ITEMS_EACH(l) {
-		struct scalar s = take_text(l, expected);
+		struct scalar s = take_text_or(l, expected, shapes);
 
 		if (s.text)
 			vec_push(ret, s);
@@ -146,13 +153,14 @@ void read_setting(struct loader *l, void *target, const struct field *field)
 void read_ignored_text(struct loader *l, void *target, const struct field *field)
 {
 	const char *expected = is_at(l, EVENT_LIST) ? "text" : "text or a list of texts";
+	const unsigned shapes = is_at(l, EVENT_LIST) ? SHAPE_TEXT : SHAPE_LIST;
 
 	(void)target, (void)field;
 	if (is_empty_value(l))
 		events_next(l->events);
 	else
 		ITEMS_EACH(l)
-			take_text(l, expected);
+			take_text_or(l, expected, shapes);
 }
 
 void store_value(struct loader *l, void *target, const struct field *field)

@@ -123,12 +123,12 @@ static bool begins_item(const char *text)
 }
 
 /* Adds a hint to the error that a list or mapping was expected instead of text. */
-static void hint_at_text(struct loader *l, struct diag *d, const char *expected)
+static void hint_at_text(struct loader *l, struct diag *d, unsigned shapes)
 {
-	bool list = strstr(expected, "a list");
+	bool list = shapes & SHAPE_LIST;
 	const char *text = current_event(l)->text;
 	/* a step has several words */
-	const char *listed = strstr(expected, "steps") ? NULL : names_with_commas(l, text);
+	const char *listed = (shapes & SHAPE_OF_STEPS) ? NULL : names_with_commas(l, text);
 
 	if (list && !listed)
 		listed = names_in_braces(l);
@@ -136,7 +136,7 @@ static void hint_at_text(struct loader *l, struct diag *d, const char *expected)
 		hint_missing_colon(l, d, text);
 	else if (list && begins_item(text))
 		add_hint(l, d, "begin each item of a list with '- ', not with '%.3s'", text);
-	else if (list && is_whole_number(text) && strstr(expected, "replicas"))
+	else if (list && is_whole_number(text) && shapes & SHAPE_OF_REPLICAS)
 		add_hint(l, d, "list the domain of each replica, such as [node-1, node-2, node-3]");
 	else if (list && is_whole_number(text))
 		add_hint(l, d, "write their names in a list: [a, b, c]");
@@ -146,21 +146,21 @@ static void hint_at_text(struct loader *l, struct diag *d, const char *expected)
 		add_hint(l, d, "write a list between '[' and ']'");
 }
 
-/* Adds a hint to the error that the current value isn't `expected`, such as "a list of names". */
-static void hint_value_type(struct loader *l, struct diag *d, const char *expected)
+/* Adds a hint to the error that the current value has none of the shapes. */
+static void hint_value_type(struct loader *l, struct diag *d, unsigned shapes)
 {
-	bool list = strstr(expected, "a list"), mapping = strstr(expected, "a mapping");
+	bool list = shapes & SHAPE_LIST, mapping = shapes & SHAPE_MAPPING;
 	char sign = first_character(l);
 
 	if (is_at(l, EVENT_SCALAR) && !is_empty_value(l))
-		hint_at_text(l, d, expected);
-	else if (is_at(l, EVENT_LIST) && strstr(expected, "steps"))
+		hint_at_text(l, d, shapes);
+	else if (is_at(l, EVENT_LIST) && shapes & SHAPE_OF_STEPS)
 		add_hint(l, d, "give the steps a name: {outage: [kill a, heal]}");
 	else if (is_at(l, EVENT_LIST) && mapping && sign == '-')
 		add_hint(l, d, "remove the '-' in front of each name, and end it with ':'");
 	else if (is_at(l, EVENT_LIST) && !mapping)
 		add_hint(l, d, "write a single value, without '[' or '-'");
-	else if (is_at(l, EVENT_MAPPING) && strstr(expected, "a list of replicas"))
+	else if (is_at(l, EVENT_MAPPING) && shapes & SHAPE_OF_REPLICAS)
 		add_hint(l, d, "write a list: [a, {at: b, role: standby}]");
 	else if (is_at(l, EVENT_MAPPING) && list)
 		add_hint(l, d, sign == '{' ? "write a list in square brackets: [a, b]" :
@@ -198,7 +198,7 @@ static void hint_keys_as_list(struct loader *l, struct diag *d)
 	add_hint(l, d, "write a list: [%s]", names.len ? shown(l, sb_text(&names)) : "a, b");
 }
 
-void report_wrong_type(struct loader *l, const char *expected)
+void report_wrong_type(struct loader *l, const char *expected, unsigned shapes)
 {
 	if (is_at(l, EVENT_STOP))
 		return;
@@ -210,11 +210,10 @@ void report_wrong_type(struct loader *l, const char *expected)
 	struct diag *d = error_at(l, WRONG_TYPE, current_event(l)->pos, "expected %s, found %s",
 	                          expected, number ? "a number" : found);
 	load_error_identity(&l->errors, d, ID_WRONG_TYPE, message_identity(expected), found);
-	if (is_at(l, EVENT_MAPPING) && strstr(expected, "a list") &&
-	    (strstr(expected, "levels") || strstr(expected, "domains"))) {
+	if (is_at(l, EVENT_MAPPING) && shapes & SHAPE_OF_NAMES) {
 		hint_keys_as_list(l, d);
 		return;
 	}
-	hint_value_type(l, d, expected);
+	hint_value_type(l, d, shapes);
 	events_skip(l->events);
 }

@@ -153,7 +153,6 @@ static bool find_renamed_place(const struct parser *p, const char *word, place_i
 static bool parse_place(struct parser *p, const char *word, place_id *ret)
 {
 	size_t len = strlen(word);
-	const char *released;
 	enum resolve_result found = resolve_place(p->m, word, len, ret, NULL, 0, NULL);
 
 	if (found == RESOLVE_OK)
@@ -161,9 +160,9 @@ static bool parse_place(struct parser *p, const char *word, place_id *ret)
 	if (found == RESOLVE_UNKNOWN &&
 	    (find_renamed_place(p, word, ret) || find_other_name(p->m, word, ret)))
 		return true;
-	p->why = resolve_why(p->m, word, len, p->arena, &released);
-	if (p->released)
-		p->why = released;
+	const struct name_error error = resolve_why(p->m, word, len, p->arena);
+
+	p->why = p->released ? error.identity : error.message;
 	if (found == RESOLVE_UNKNOWN && verb_named(word) < p->nverbs)
 		p->why = arena_printf(p->arena,
 		                      p->released ? "no domain is named '%s'; did you forget 'and' before it?" :

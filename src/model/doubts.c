@@ -49,14 +49,3 @@ bool is_leader_unknown(const struct model *m, uint32_t service)
 			return true;
 	return false;
 }
-
-const char *workload_of_doubt(const struct doubt *d)
-{
-	static const char prefix[] = "kubernetes-", budget[] = "kubernetes-budget-";
-	const bool is_about_pods = d->reading == READING_EVICTION || d->reading == READING_MORE;
-
-	if (!is_about_pods || strncmp(d->id, prefix, strlen(prefix)) != 0 ||
-	    !strncmp(d->id, budget, strlen(budget)))
-		return NULL;
-	return strchr(d->id, '.') ? d->id + strlen(prefix) : NULL;
-}

@@ -169,7 +169,7 @@ static void add_examples(struct strbuf *sb, const struct model *m)
 
 			if (m->domains[d].level != level || !is_first_with_name(m, d))
 				continue;
-			sb_add(sb, listed ? ", " : BEFORE_EXAMPLE_NAMES);
+			sb_add(sb, listed ? ", " : "");
 			sb_add_quoted(sb, name, strlen(name));
 			listed++;
 			left--;
@@ -179,12 +179,12 @@ static void add_examples(struct strbuf *sb, const struct model *m)
 		sb_addf(sb, " and %u more", (unsigned)(m->ndomains - 1 - listed));
 }
 
-const char *resolve_why(const struct model *m, const char *ref, size_t len, struct arena *arena,
-                        const char **ret_identity)
+struct name_error resolve_why(const struct model *m, const char *ref, size_t len,
+                              struct arena *arena)
 {
 	place_id unused, candidates[MAX_LISTED];
 	size_t n = 0;
-	struct strbuf sb = {0}, identity = {0};
+	struct strbuf sb = {0}, identity = {0}, examples = {0};
 
 	if (resolve_place(m, ref, len, &unused, candidates, MAX_LISTED, &n) == RESOLVE_AMBIGUOUS) {
 		sb_add_quoted(&sb, ref, len);
@@ -198,14 +198,20 @@ const char *resolve_why(const struct model *m, const char *ref, size_t len, stru
 		sb_add(&identity, sb_text(&sb));
 		sb_add_suggestion(&sb, &s);
 		if (!s.nclose)
-			add_examples(&sb, m);
+			add_examples(&examples, m);
 		/* identities keep the wording of earlier releases */
-		if (ret_identity && memchr(ref, '/', len))
+		if (memchr(ref, '/', len))
 			s = suggest_places(m, ref, len, arena, true);
 		sb_add_released_suggestion(&identity, &s);
 	}
-	if (ret_identity)
-		*ret_identity = arena_strdup(arena, sb_text(&identity));
-	sb_release(&identity);
-	return sb_to_arena(&sb, arena);
+	struct name_error error = {.headline = sb_to_arena(&sb, arena)};
+
+	error.message = error.headline;
+	error.identity = sb_to_arena(&identity, arena);
+	if (examples.len) {
+		error.examples = sb_to_arena(&examples, arena);
+		error.message =
+			arena_printf(arena, "%s" BEFORE_EXAMPLE_NAMES "%s", error.headline, error.examples);
+	}
+	return error;
 }

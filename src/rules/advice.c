@@ -422,8 +422,7 @@ static void describe_stretch(const struct check *c, uint32_t shard, struct findi
 {
 	const struct placement_class *fp = class_of(c, shard);
 	uint8_t level = stretched_over_two(c, fp);
-	const char *called = c->m->levels[level - 1], *assumed = c->sv->assumed;
-	int len = (int)strcspn(assumed, ":");
+	const char *called = c->m->levels[level - 1], *parameter = c->sv->root_parameter;
 
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' spans only two {kinds %u}", shard, level);
 	sb_add(&ret->why, "losing one of them stops writes");
@@ -432,9 +431,9 @@ static void describe_stretch(const struct check *c, uint32_t shard, struct findi
 	else
 		sb_add_phrase(&ret->hint, c->m, "place a voting replica or a witness in a third {kind %u}",
 		              level);
-	if (!strcmp(assumed + len, ": root") && strcmp(called, "rack") != 0) /* one datacenter? */
-		sb_addf(&ret->alternative, "if each %s is a '%.*s' of the system, write '%.*s: %s'", called,
-		        len, assumed, len, assumed, called);
+	if (parameter && strcmp(called, "rack") != 0) /* one datacenter? */
+		sb_addf(&ret->alternative, "if each %s is a '%s' of the system, write '%s: %s'", called,
+		        parameter, parameter, called);
 	identify(c, ret, ID_STRETCHED, shard, level);
 }
 

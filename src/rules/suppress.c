@@ -22,8 +22,8 @@ bool code_is_of_file(const char *code)
 	return !ascii_ncasecmp(code, "FL0", 3) && (!rule || rule->severity == SEVERITY_ERROR);
 }
 
-/* Appends a text such as "'FL4O1'; did you mean 'FL401'?". */
-static void add_unknown(struct strbuf *sb, const char *word, size_t len, bool compare)
+/* Appends a text such as "'FL4O1'; did you mean 'FL401'?". Returns whether it has a guess. */
+static bool add_unknown(struct strbuf *sb, const char *word, size_t len, bool compare)
 {
 	size_t nshown = len < MAX_SHOWN_BYTES ? len : MAX_SHOWN_BYTES;
 	CLEANUP(free_pointer) char *shown = xstrndup(word, nshown);
@@ -33,21 +33,23 @@ static void add_unknown(struct strbuf *sb, const char *word, size_t len, bool co
 		suggest_offer(&s, r->code);
 	sb_add_quoted(sb, shown, strlen(shown));
 	sb_add_released_suggestion(sb, &s);
+	return s.released;
 }
 
 /* ---- selections ---- */
 
-bool code_is_known(const char *word, size_t len, struct strbuf *why)
+bool code_is_known(const char *word, size_t len)
 {
-	CLEANUP(sb_release) struct strbuf unknown = {0};
-
 	for (const struct rule *r = rules; r->code; r++)
 		if (len > 2 && !ascii_ncasecmp(r->code, word, len))
 			return true;
-	add_unknown(&unknown, word, len, true);
-	sb_addf(why, "unknown rule code %s%s", sb_text(&unknown),
-	        strchr(sb_text(&unknown), ';') ? "" : "; 'faultline rules' lists them");
 	return false;
+}
+
+void sb_add_unknown_code(struct strbuf *sb, const char *word, size_t len)
+{
+	if (!add_unknown(sb, word, len, true))
+		sb_add(sb, "; 'faultline rules' lists them");
 }
 
 static bool add_codes(struct selection *s, const char *list, bool ignore, struct strbuf *why)
@@ -59,8 +61,11 @@ static bool add_codes(struct selection *s, const char *list, bool ignore, struct
 		size_t len = strcspn(list, between);
 		const char *code = arena_strndup(&s->arena, list, len);
 
-		if (!code_is_known(list, len, why))
+		if (!code_is_known(list, len)) {
+			sb_add(why, "unknown rule code ");
+			sb_add_unknown_code(why, list, len);
 			return false;
+		}
 		if (ignore && code_is_of_file(code)) {
 			sb_addf(why, "%s can't be ignored: a file with this error is not checked any further",
 			        code);

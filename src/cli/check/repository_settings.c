@@ -68,16 +68,14 @@ static int parse_format(struct settings_file *f)
 
 static bool is_code(struct settings_file *f, const struct scalar *code)
 {
-	bool known, fixed = code_is_of_file(code->text);
-	CLEANUP(sb_release) struct strbuf why = {0};
+	const size_t len = strlen(code->text);
+	const bool known = code_is_known(code->text, len), fixed = code_is_of_file(code->text);
 
-	known = code_is_known(code->text, strlen(code->text), &why);
 	if (!known) {
-		static const char now[] = "unknown rule code ";
-		struct diag *d = diag_error(&f->diags, CODE_WORD, code->pos, "%s", sb_text(&why));
+		const char *unknown = TEXT(&f->diags.arena, sb_add_unknown_code, code->text, len);
+		struct diag *d = diag_error(&f->diags, CODE_WORD, code->pos, "unknown rule code %s", unknown);
 
-		if (!strncmp(sb_text(&why), now, strlen(now)))
-			diag_identity(&f->diags, d, ID_UNKNOWN_CODE, sb_text(&why) + strlen(now));
+		diag_identity(&f->diags, d, ID_UNKNOWN_CODE, unknown);
 	} else if (fixed) {
 		diag_hint(
 			&f->diags, diag_error(&f->diags, CODE_WORD, code->pos, MSG_ALWAYS_AN_ERROR, code->text),

@@ -129,7 +129,7 @@ static bool rename_doubt(struct renaming *r, struct doubt *d, uint32_t number)
 		return false;
 	d->id = arena_printf(&r->to->arena, "doubt-%u", number);
 	d->text = d->text ? "something about the cluster is unknown" : NULL;
-	d->worse = d->restarts = NULL;
+	d->worse = d->restarts = d->workload = NULL;
 	leave_out_own(r, &d->assumes);
 	leave_out_own(r, &d->run);
 	leave_out_own(r, &d->fix);
@@ -247,6 +247,7 @@ struct model *copy_with_neutral_names(const struct model *m)
 
 		sv->name = numbered(r.to, "service", i + 1);
 		sv->assumed = "";
+		sv->root_parameter = NULL;
 		leave_out_own(&r, &sv->repair.full);
 		rename_semantics(&r, &sv->sem);
 		leave_out_own_word(&r, &sv->shard_name);

@@ -63,7 +63,7 @@ static void read_word_or_mapping(struct loader *l, const struct record *record, 
                                  struct scalar *ret_whole)
 {
 	if (is_at(l, EVENT_SCALAR) && !is_empty_value(l)) {
-		*ret_whole = take_text(l, record->expected);
+		*ret_whole = take_text_or(l, record->expected, SHAPE_MAPPING);
 		return;
 	}
 	*ret_whole = (struct scalar){mapping_is_set, current_event(l)->pos};
@@ -186,7 +186,7 @@ static void read_params(struct loader *l, void *target, const struct field *fiel
 		if (is_at(l, EVENT_MAPPING))
 			record_read(l, &parameter_record, &p, NULL);
 		else
-			p.value = take_text(l, parameter_record.expected);
+			p.value = take_text_or(l, parameter_record.expected, SHAPE_MAPPING);
 		if (l->errors.count == before && check_parameter(l, params, &e.now, &p))
 			vec_push(params, p);
 	}
@@ -383,13 +383,13 @@ static void read_assumes(struct loader *l, void *target, const struct field *fie
 
 	(void)field;
 	system->sets_assumes = true;
-	if (!list_begin(l, "a list of what the system needs"))
+	if (!list_begin(l, "a list of what the system needs", SHAPE_LIST))
 		return;
 	while (list_more(l)) {
 		struct system_premise p = {.text = {0}};
 
 		if (is_at(l, EVENT_SCALAR))
-			p.text = take_text(l, premise_record.expected);
+			p.text = take_text_or(l, premise_record.expected, SHAPE_MAPPING);
 		else
 			record_read(l, &premise_record, &p, NULL);
 		check_premise(l, &p);

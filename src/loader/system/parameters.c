@@ -403,8 +403,12 @@ static void choose_default_levels(struct loader *l, const struct system *system,
 		if (!p->above.n || p->is_set)
 			continue;
 		const char *level = level_above(l, system, p, s);
-		if (strcmp(level, p->value.text) != 0)
+		if (strcmp(level, p->value.text) != 0) {
+			s->root_parameter = NULL;
+			if (!sb.len && !strcmp(level, "root"))
+				s->root_parameter = arena_strdup(&l->builder.model->arena, p->name);
 			sb_addf(&sb, "%s%s: %s", sb.len ? ", " : "", p->name, level);
+		}
 		p->value.text = level;
 	}
 	s->assumed = sb.len ? arena_strdup(&l->builder.model->arena, sb_text(&sb)) : "";

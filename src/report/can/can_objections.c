@@ -101,7 +101,7 @@ static void add_overload(struct can_parts *c)
 
 static void add_way_to_evict(struct answer_form *a, const struct doubt *d)
 {
-	const char *workload = workload_of_doubt(d);
+	const char *workload = d->workload;
 
 	if (d->fix)
 		answer_line(a, LABEL_FIRST, "{text %s}", d->fix);

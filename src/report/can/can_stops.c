@@ -27,9 +27,9 @@ static void list_stopped_workloads(const struct can_parts *c, name_list *ret)
 	const struct maintenance_question *q = c->question;
 
 	DOUBTS_EACH(d, c->form.model, NO_SERVICE)
-		if (d->reading == READING_EVICTION && d->is_assumed && workload_of_doubt(d) &&
+		if (d->reading == READING_EVICTION && d->is_assumed && d->workload &&
 		    count_taken_pods(q->start, q->step, d) > d->spare)
-			vec_push(ret, workload_of_doubt(d));
+			vec_push(ret, d->workload);
 }
 
 void list_allowed_stops(const struct can_parts *c, name_list *ret)

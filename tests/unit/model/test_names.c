@@ -150,12 +150,11 @@ static void reason__suggests_or_lists(void **state)
 		{ "rack-1", "'rack-1' could be any of 2 domains: '/us/us-a/dc-a/rack-1' and '/us/us-b/dc-b/rack-1'" },
 	};
 	struct arena a = {0};
-	const char *identity;
 
 	for (size_t i = 0; i < sizeof(reasons) / sizeof(*reasons); i++) {
-		const char *why = resolve_why(*state, reasons[i].ref, strlen(reasons[i].ref), &a, &identity);
-		assert_string_equal(why, reasons[i].why);
-		assert_string_equal(identity, reasons[i].identity ? reasons[i].identity : why);
+		struct name_error error = resolve_why(*state, reasons[i].ref, strlen(reasons[i].ref), &a);
+		assert_string_equal(error.message, reasons[i].why);
+		assert_string_equal(error.identity, reasons[i].identity ? reasons[i].identity : error.message);
 	}
 	arena_release(&a);
 }
@@ -167,7 +166,7 @@ static void reason__lists_at_most_five(void **state)
 	struct arena a = {0};
 
 	(void)state;
-	assert_string_equal(resolve_why(m, "r", 1, &a, NULL),
+	assert_string_equal(resolve_why(m, "r", 1, &a).message,
 	                    "'r' could be any of 7 domains: '/a1/r', '/a2/r', '/a3/r', '/a4/r', '/a5/r' and 2 more");
 	arena_release(&a);
 	model_free(m);
