@@ -28,6 +28,8 @@ bool odds_are_zero(const struct analysis *a);
 /* Default seed of the simulations. The same seed gives the same results on every machine. */
 #define ODDS_SEED 1
 struct odds *odds_new(struct analysis *a, uint64_t seed);
+/* Keeps the parts of services out of odds_fleet(). Their owners still have their effect. */
+void odds_leave_out_parts(struct odds *o);
 void odds_free(struct odds *o);
 
 struct shard_odds {
@@ -129,6 +131,8 @@ struct fleet_loss {
 	double estimate, low, high; /* Wilson score interval with a confidence of 95% */
 };
 
+/* As NO_SERVICE, but without the parts at the end of the model. Parts have no data. */
+#define SHOWN_SERVICES (NO_SERVICE - 1)
 /*
  * Analyzes one service, or all for NO_SERVICE. `level` is a level of the topology, and `kill` must
  * not exceed loss_domains().

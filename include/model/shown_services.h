@@ -4,6 +4,10 @@
 
 #include "model/model.h"
 
+static inline bool is_shard_of_part(const struct model *m, uint32_t shard)
+{
+	return is_part_of_service(&m->services[model_service_of(m, shard)]);
+}
 uint32_t count_shown_services(const struct model *m);
 uint32_t count_shown_shards(const struct model *m);
 /* Lists them for the caller to free: each service of the file, followed by its quorums. */

@@ -107,7 +107,8 @@ int service_option(const struct invocation *in, const struct model *m, uint32_t 
 	for (uint32_t i = 0; i < m->nservices; i++) {
 		const char *service = str_text(m->strings, m->services[i].name);
 
-		suggest_offer(&s, service);
+		if (!is_part_of_service(&m->services[i]))
+			suggest_offer(&s, service);
 		if (i < SERVICES_LISTED)
 			names[i] = service;
 	}

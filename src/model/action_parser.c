@@ -180,7 +180,8 @@ static bool complain_of_service(struct parser *p, const char *word, size_t len)
 	struct strbuf sb = {0};
 
 	for (uint32_t i = 0; i < p->m->nservices; i++)
-		suggest_offer(&s, str_text(p->m->strings, p->m->services[i].name));
+		if (p->released || !is_part_of_service(&p->m->services[i]))
+			suggest_offer(&s, str_text(p->m->strings, p->m->services[i].name));
 	sb_add(&sb, "no service is named ");
 	sb_add_quoted(&sb, word, len);
 	add_suggestion(p, &sb, &s);

@@ -37,9 +37,11 @@ static const struct report_column columns[] = {
 	{.key = "undecided"},
 };
 
-static void add_profile_rows(struct rows_out *out, const struct file_profiles *c)
+static void add_profile_rows(struct rows_out *out, const struct file_profiles *c, bool is_text)
 {
 	for (uint32_t s = 0; s < c->model->nservices; s++) {
+		if (is_text && is_part_of_service(&c->model->services[s]))
+			continue;
 		const struct profile *p = &c->all[s];
 		/* traffic is unknown if the system chooses the machines of each shard */
 		bool known = p->traffic.is_set && !c->model->services[s].sem.copies.n;
@@ -67,7 +69,7 @@ static void compare_text(FILE *out, const struct file_profiles *c)
 	if (*c->model->currency && c->priced)
 		print_phrase(out, NULL, ", in {text %s}", c->model->currency);
 	fputc('\n', out);
-	add_profile_rows(&rows, c);
+	add_profile_rows(&rows, c, true);
 	rows_done(&rows);
 	print_unset_systems(out, c->model, (struct text_look){0});
 }
@@ -81,7 +83,7 @@ static void compare_json(FILE *out, const struct file_profiles *files, size_t n)
 		json_add(&j, "{file: %s, level: %s, currency: ?%s", c->file,
 		         level_label(c->model, c->level), *c->model->currency ? c->model->currency : NULL);
 		struct rows_out rows = rows_json(&j, "services", columns, COUNT_OF(columns));
-		add_profile_rows(&rows, c);
+		add_profile_rows(&rows, c, false);
 		rows_done(&rows);
 		json_close(&j);
 	}
@@ -99,7 +101,7 @@ void compare_print(FILE *out, enum format format, const struct file_profiles *fi
 		struct rows_out rows = rows_csv(out, columns, COUNT_OF(columns));
 
 		for (size_t i = 0; i < n; i++)
-			add_profile_rows(&rows, &files[i]);
+			add_profile_rows(&rows, &files[i], false);
 		rows_done(&rows);
 	}
 }

@@ -7,6 +7,7 @@
 #include "base/sort.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "model/shown_services.h"
 #include "report/columns.h"
 #include "report/cut_tally_p.h"
 #include "report/cuts.h"
@@ -22,6 +23,12 @@ static bool cuts_includes_shard(const struct model *m, const struct cuts_report 
 	if (r->service != NO_SERVICE && r->service != model_service_of(m, shard))
 		return false;
 	return !r->shard || strcmp(str_text(m->strings, m->shards[shard].name), r->shard) == 0;
+}
+
+/* The cut sets of a service have the effect of its parts, so text has these only on request. */
+static bool is_hidden_part(const struct model *m, const struct cuts_report *r, uint32_t shard)
+{
+	return r->service == NO_SERVICE && !r->shard && is_shard_of_part(m, shard);
 }
 
 /* ---- CSV and JSON ---- */
@@ -317,7 +324,7 @@ static void cuts_text(FILE *out, struct analysis *a, const struct cuts_report *r
 		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
 			struct cut_sets cuts;
 
-			if (!cuts_includes_shard(m, r, g))
+			if (!cuts_includes_shard(m, r, g) || is_hidden_part(m, r, g))
 				continue;
 			work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
 			if (all.sets.too_many)
@@ -448,13 +455,15 @@ static void print_points(FILE *out, const struct points *all, size_t n)
 		fprintf(out, "  and %zu more; CSV lists them all\n", n - POINTS_SHOWN);
 }
 
-static size_t find_points(struct points *all, struct arena *arena)
+static size_t find_points(struct points *all, bool is_text, struct arena *arena)
 {
 	all->of = xcalloc(all->m->ndomains + all->m->nshared + 1, sizeof(*all->of));
 	for (enum target t = 0; t < TARGETS; t++)
 		all->finders[t] = cut_finder_new(all->a, t, &all->r->levels, 1);
 	for (uint32_t g = 0; g < all->m->nshards; g++) {
 		if (!cuts_includes_shard(all->m, all->r, g))
+			continue;
+		if (is_text && is_hidden_part(all->m, all->r, g))
 			continue;
 		work_set_progress(analysis_work_limit(all->a), "shards", g, all->m->nshards);
 		collect_shard_points(all, model_service_of(all->m, g), g);
@@ -477,7 +486,7 @@ static void cuts_single(FILE *out, bool csv, struct analysis *a, const struct cu
 {
 	struct points all = {.a = a, .m = engine_model(analysis_engine(a)), .r = r};
 	CLEANUP(arena_release) struct arena arena = {0};
-	size_t n = find_points(&all, &arena);
+	size_t n = find_points(&all, !csv, &arena);
 
 	if (csv) {
 		add_rows(rows_csv(out, columns, COUNT_OF(columns)), &all, n);

@@ -111,6 +111,18 @@ static const struct report_column request_columns[] = {
 	{.heading = "last answer"}, {.heading = "unavailable"},
 };
 
+/* The latency of a service leaves out the round trips inside a replica, which its part has. */
+static void add_row_name(struct strbuf *sb, const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	if (is_part_of_service(sv) && sv->nshards)
+		sb_add_phrase(sb, m, "{service %u}, between {kinds %u}", owner_of_service(m, service),
+		              m->domains[*shard_places(m, sv->first_shard)].level);
+	else
+		sb_add_phrase(sb, m, "{service %u}", service);
+}
+
 /* Adds a row for the writes or reads of a service. */
 static void add_summary_row(struct rows_out *rows, const struct latency_report *r, uint32_t service,
                             enum request_kind kind)
@@ -119,8 +131,9 @@ static void add_summary_row(struct rows_out *rows, const struct latency_report *
 	struct latency_summary now, before;
 
 	latency_summarize(&m->services[service], r->now, kind, &now);
-	struct value *v = rows_add(rows, m, "name %u, %s, ms %jd, -, ms %jd", m->services[service].name,
-	                           request_names[kind], now.median, now.worst);
+	struct value *v = rows_add(rows, m, "-, %s, ms %jd, -, ms %jd", request_names[kind], now.median,
+	                           now.worst);
+	add_row_name(value_sb(rows->values), m, service);
 	if (r->before) {
 		latency_summarize(&m->services[service], r->before, kind, &before);
 		values_set(v - 2, NULL, "ms %jd", before.median);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "analysis/odds.h"
+#include "model/shown_services.h"
 #include "report/columns.h"
 #include "report/loss_report.h"
 #include "report/report_p.h"
@@ -13,7 +14,11 @@
 /* In a table, the total is the row of a single service. */
 static bool has_service_rows(const struct model *m, enum format format)
 {
-	return m->nservices > 1 && (format != FORMAT_TEXT || m->nservices <= SERVICES_SHOWN);
+	const uint32_t shown = count_shown_services(m);
+
+	if (format != FORMAT_TEXT)
+		return m->nservices > 1;
+	return shown > 1 && shown <= SERVICES_SHOWN;
 }
 
 static void show_chance(struct strbuf *sb, double p)
@@ -61,7 +66,7 @@ static void add_loss(struct rows_out *rows, struct analysis *a, const struct los
 	analysis_fleet_loss(a, service, r->level, r->kill, r->seed, &l);
 	struct value *v = rows_add(rows, m, "-, %u, %u, %jd, %g, %u, %g", l.shards, l.domains,
 	                           (intmax_t)l.sets, l.scatter_mean, l.scatter_most, l.expected);
-	if (service != NO_SERVICE)
+	if (service < m->nservices)
 		value_name(rows->values, m, m->services[service].name);
 	if (l.bounds)
 		values_set(v, NULL, "!%d, %g", false, l.expected_at_least);
@@ -74,13 +79,14 @@ static void add_loss(struct rows_out *rows, struct analysis *a, const struct los
 		values_set(v + ESTIMATE_COLUMNS, NULL, "%g, %g", l.any_loss_at_least, l.any_loss);
 }
 
-static void add_loss_services(struct rows_out *rows, struct analysis *a,
+static void add_loss_services(struct rows_out *rows, enum format format, struct analysis *a,
                               const struct loss_report *r)
 {
 	const struct model *m = engine_model(analysis_engine(a));
 
 	for (uint32_t s = 0; s < m->nservices; s++)
-		add_loss(rows, a, r, s);
+		if (format != FORMAT_TEXT || !is_part_of_service(&m->services[s]))
+			add_loss(rows, a, r, s);
 }
 
 void loss_print(FILE *out, enum format format, struct analysis *a, const struct loss_report *r)
@@ -96,7 +102,7 @@ void loss_print(FILE *out, enum format format, struct analysis *a, const struct 
 		add_loss(&rows, a, r, NO_SERVICE);
 		rows_done(&rows);
 		rows = rows_json(&j, "services", columns, COUNT_OF(columns));
-		add_loss_services(&rows, a, r);
+		add_loss_services(&rows, format, a, r);
 		rows_done(&rows);
 		json_stopped_early(&j, a);
 		json_end(&j);
@@ -104,16 +110,16 @@ void loss_print(FILE *out, enum format format, struct analysis *a, const struct 
 	}
 	if (format == FORMAT_TEXT)
 		print_phrase(out, m, "{file %s}, {count %u|shard|shards}: any {count %u|domain|domains} of "
-		             "level {level %u} failing%s\n", r->file, m->nshards, r->kill, r->level,
+		             "level {level %u} failing%s\n", r->file, count_shown_shards(m), r->kill, r->level,
 		             r->kill > 1 ? " at once" : "");
 	rows = format == FORMAT_CSV ? rows_csv(out, columns, COUNT_OF(columns))
 	                            : rows_text(out, 2, columns, COUNT_OF(columns));
 	if (has_service_rows(m, format))
-		add_loss_services(&rows, a, r);
-	add_loss(&rows, a, r, NO_SERVICE);
+		add_loss_services(&rows, format, a, r);
+	add_loss(&rows, a, r, format == FORMAT_TEXT ? SHOWN_SERVICES : NO_SERVICE);
 	rows_done(&rows);
-	if (m->nservices > 1 && !has_service_rows(m, format))
-		fprintf(out, "--format csv has a row for each of the %u services\n", m->nservices);
+	if (count_shown_services(m) > 1 && !has_service_rows(m, format))
+		fprintf(out, "--format csv has a row for each of the %u services\n", count_shown_services(m));
 	if (format == FORMAT_TEXT)
 		fputs("scatter width: how many others a domain shares shards with, on average\n"
 		      "shards lost: how many to expect; any lost: how likely it is that there is one\n",

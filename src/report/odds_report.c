@@ -4,6 +4,7 @@
 
 #include "analysis/odds.h"
 #include "base/prose.h"
+#include "model/shown_services.h"
 #include "report/columns.h"
 #include "report/odds_report.h"
 #include "report/report_p.h"
@@ -180,13 +181,14 @@ static void odds_text(FILE *out, struct analysis *a, const struct odds_report *r
 	CLEANUP(fleet_odds_release) struct fleet_odds f = {0};
 
 	print_phrase(out, NULL, "{file %s}, {count %u|shard|shards}: probability of outage and data "
-	             "loss\n", r->file, m->nshards);
+	             "loss\n", r->file, count_shown_shards(m));
 	if (!has_failure_rates(m))
 		fputs("no domain has a probability of failure: set 'down', or 'mtbf' and 'mttr', under "
 		      "'domains'\n", out);
 	if (odds_are_zero(a))
 		return;
 	struct odds *o = odds_new(a, r->seed);
+	odds_leave_out_parts(o);
 	odds_fleet(o, r->target, NULL, NULL, &f);
 	if (f.expected[TARGET_WRITES] + f.expected[TARGET_READS] + f.expected[TARGET_DATA] > 0) {
 		struct rows_out rows =
@@ -197,7 +199,7 @@ static void odds_text(FILE *out, struct analysis *a, const struct odds_report *r
 		rows_done(&rows);
 		fputs("causes: share of the worst shard's probability that disappears if the domain never "
 		      "fails\n", out);
-		if (m->nshards > 1)
+		if (count_shown_shards(m) > 1)
 			print_fleet(out, &f);
 	}
 	if (f.expected[r->target] > 0)

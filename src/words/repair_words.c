@@ -53,6 +53,14 @@ void group_repairs(const struct state *s, const struct repair_result *r, repair_
 		      sizeof(*g->named), by_number);
 }
 
+static void group_shown_repairs(const struct state *s, repair_group_list *ret)
+{
+	const struct model *m = engine_model(state_engine(s));
+
+	group_repairs(s, state_repair_result(s), ret);
+	VEC_KEEP(g, ret, !is_part_of_service(&m->services[g->service]));
+}
+
 static void add_system(struct strbuf *sb, const struct service *sv)
 {
 	const char *system = sv->sem.system ? sv->sem.system : "the system";
@@ -161,7 +169,7 @@ void sb_add_first_repair(struct strbuf *sb, const struct state *s)
 {
 	CLEANUP(vec_release) repair_group_list shards = {0};
 
-	group_repairs(s, state_repair_result(s), &shards);
+	group_shown_repairs(s, &shards);
 	if (!shards.len)
 		return;
 	add_repair(sb, s, shards.at);
@@ -208,7 +216,7 @@ void answer_add_repairs(struct answer_form *a, const struct state *s)
 
 	if (!r)
 		return;
-	group_repairs(s, r, &groups);
+	group_shown_repairs(s, &groups);
 	VEC_EACH(group, &groups) {
 		answer_line(a, LABEL_REPAIRS, "%s", TEXT(&a->arena, add_repair, s, group));
 		if (!group->wait)

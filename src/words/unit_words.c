@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/prose.h"
+#include "model/shown_services.h"
 
 static const struct shard_name plain_shard = {"shard", "shards"};
 
@@ -24,16 +25,21 @@ void sb_add_unit(struct strbuf *sb, const struct service *sv, bool many)
 	sb_add(sb, unit_word(sv, many));
 }
 
+static bool has_shards(const struct model *m)
+{
+	return count_shown_shards(m) != count_shown_services(m);
+}
+
 const char *shard_word(const struct model *m, bool many)
 {
-	if (m->nshards == m->nservices)
+	if (!has_shards(m))
 		return many ? "services" : "service";
 	return many ? "shards" : "shard";
 }
 
 const char *shard_heading(const struct model *m, bool many)
 {
-	if (m->nshards == m->nservices)
+	if (!has_shards(m))
 		return many ? "Services" : "Service";
 	return many ? "Shards" : "Shard";
 }
@@ -47,10 +53,11 @@ void sb_add_shard_count(struct strbuf *sb, const struct model *m, uint32_t shard
 {
 	struct shard_name unit = {"service", "services"};
 
-	if (m->nshards > m->nservices)
+	if (count_shown_shards(m) > count_shown_services(m)) {
 		unit = unit_of(&m->services[0]);
-	for (uint32_t i = 1; i < m->nservices && m->nshards > m->nservices; i++)
-		if (strcmp(unit_of(&m->services[i]).one, unit.one))
-			unit = plain_shard;
+		ARRAY_EACH(sv, m->services, m->nservices)
+			if (!is_part_of_service(sv) && strcmp(unit_of(sv).one, unit.one))
+				unit = plain_shard;
+	}
 	sb_add_count(sb, shards, unit.one, unit.many);
 }

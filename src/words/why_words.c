@@ -91,6 +91,8 @@ bool why_first_link(struct strbuf *sb, const struct state *s, uint32_t shard)
 		sb_add_reasons(sb, &circle);
 		if (circle.all.len || links++ > m->nservices)
 			return true; /* a circular dependency has no start */
+		if (is_part_of_service(&m->services[w.unmet.service]))
+			break; /* its owner explains it */
 		service = w.unmet.service;
 		at = find_unavailable_shard(s, &w.unmet);
 		if (at == NO_SHARD)

@@ -13,6 +13,7 @@ void fleet_failure_init(struct fleet_failure *f, const struct odds *o)
 {
 	*f = (struct fleet_failure){.trial = {.a = o->a}};
 	f->failed = xcalloc(o->model->ndomains + 1, sizeof(*f->failed));
+	f->odds = o;
 	f->limits_at_start = xcalloc(o->model->nservices + 1ul, sizeof(*f->limits_at_start));
 	for (uint32_t service = 0; service < o->model->nservices; service++)
 		f->limits_at_start[service] = trial_dependency_limits(&f->trial, service);
@@ -84,7 +85,7 @@ void count_broken_shards(struct fleet_failure *f, uint8_t targets, uint32_t most
 	memset(ret, 0, TARGETS * sizeof(*ret));
 	mark_failed(f, true);
 	for (uint32_t s = 0; s < f->trial.a->model->nservices; s++)
-		if (!are_enough(ret, targets, most))
+		if (is_in_fleet(f->odds, s) && !are_enough(ret, targets, most))
 			count_in_service(f, s, targets, most, ret);
 	mark_failed(f, false);
 }

@@ -106,6 +106,7 @@ struct odds {
 	struct availability *availability; /* [place] */
 	struct work_budget budget;
 	uint64_t seed;
+	bool without_parts;
 	/* for exact_odds.c and residual.c */
 	struct arena arena;
 	VEC(struct known_table) tables;
@@ -122,6 +123,11 @@ struct odds {
 	place_list places; /* scratch: places of the current shard */
 	VEC(double) pivotal;
 };
+
+static inline bool is_in_fleet(const struct odds *o, uint32_t service)
+{
+	return !o->without_parts || !is_part_of_service(&o->model->services[service]);
+}
 
 /*
  * The answer for one shard. `pivotal` has an element for each of `places`: the probability that the
@@ -149,6 +155,7 @@ const struct exact_shard *odds_find_shard(struct odds *o, uint32_t shard);
 /* ---- broken_shards.c ---- */
 
 struct fleet_failure {
+	const struct odds *odds;
 	struct failure_trial trial; /* trial.failed has the failed places; change it between calls */
 	bool *failed;             /* [domain] scratch; false between calls */
 	uint8_t *limits_at_start; /* [service] from its dependencies */

@@ -129,6 +129,8 @@ static void pick_shards(struct fleet_simulation *f, const struct fleet_sums *sum
 		                         g < f->o->model->nshards; g++) {
 			struct shard_answer answer;
 
+			if (!is_in_fleet(f->o, model_service_of(f->o->model, g)))
+				continue;
 			answer_or_bound(f->o, model_service_of(f->o->model, g), g, false, target, &answer);
 			if (!answer.by_sets || answer.odds.broken[target] <= 0)
 				continue;

@@ -373,7 +373,7 @@ static void show_filtered(struct ui *ui)
 		gs->last_selected = gs->selected;
 }
 
-static bool is_shard_of_part(const struct ui *ui, uint32_t shard)
+static bool is_hidden_shard(const struct ui *ui, uint32_t shard)
 {
 	return shard >= SHARDS(ui)->nown &&
 	       is_part_of_service(&ui->m->services[model_service_of(ui->m, shard)]);
@@ -389,7 +389,7 @@ static bool compute_shards(struct ui *ui, uint32_t *budget)
 	for (; gs->filtering && gs->nfiltered < ui->m->nshards && *budget; --*budget) {
 		uint32_t shard = gs->order[gs->nfiltered++];
 
-		if (!is_shard_of_part(ui, shard) && filter_passes(ui, &gs->filter, shard))
+		if (!is_hidden_shard(ui, shard) && filter_passes(ui, &gs->filter, shard))
 			gs->next_shown[gs->nnext_shown++] = shard;
 	}
 	if (gs->filtering && gs->nfiltered == ui->m->nshards)
@@ -405,7 +405,7 @@ static int width_of_shard_name(const struct ui *ui, uint32_t shard)
 {
 	CLEANUP(sb_release) struct strbuf name = {0};
 
-	if (!is_shard_of_part(ui, shard))
+	if (!is_hidden_shard(ui, shard))
 		sb_add_shard_brief(&name, ui, shard);
 	return text_cells(sb_text(&name));
 }
@@ -421,7 +421,7 @@ static void init_shards(struct ui *ui)
 	gs->nown = count_own_shards(ui->m);
 	for (uint32_t g = 0; g < ui->m->nshards; g++) {
 		gs->order[g] = g;
-		if (!is_shard_of_part(ui, g))
+		if (!is_hidden_shard(ui, g))
 			gs->shown[gs->nshown++] = g;
 	}
 	gs->names_w = longest_name(ui, ui->m->nshards, width_of_shard_name);
