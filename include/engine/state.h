@@ -192,6 +192,8 @@ const struct outcome *state_outcome(const struct state *s, uint32_t shard);
 /* enum answer: the best that the clients in a domain get from the replicas that they reach. */
 struct client_answers { uint8_t writes, reads; };
 struct client_answers state_client_answers(const struct state *s, uint32_t shard, domain_id where);
+/* Returns whether clients in `d`, a domain at local_quorum_level(), are sure to have a quorum. */
+bool state_has_local_quorum(const struct state *s, uint32_t shard, enum target target, domain_id d);
 /* Returns the duration of one part of an RTO, or DURATION_NONE if unknown. Not for RTO_NEEDS. */
 duration rto_part_length(const struct semantics *sem, enum rto_part part);
 void state_service_summary(const struct state *s, uint32_t service, struct summary *ret);
@@ -243,6 +245,7 @@ struct replica_why {
 	bool was_in_write_set;       /* before the last step */
 };
 #define NO_PEER UINT16_MAX
+#define MAX_UNMET 16
 struct shard_why {
 	const struct model *model;
 	uint32_t shard;
@@ -310,8 +313,12 @@ struct shard_why {
 		bool met;                /* still available, but limits the service */
 		uint32_t shards, going, partly;
 		bool elsewhere;
+		bool stops_writes, stops_reads, limits_reads, makes_stale; /* of the whole shard */
 		domain_id within;        /* NO_DOMAIN for a dependency without `in` */
 	} unmet;
+	/* all such dependencies, the most serious first; `more_unmet` others have no room here */
+	struct unmet_need all_unmet[MAX_UNMET];
+	uint32_t nunmet, more_unmet;
 	/* sides of a split brain met, or one stopped accepting writes: its writes are lost */
 	bool sides_met, side_stopped_writing;
 	/* several sides have a leader: the writes of all but one side will be lost */

@@ -30,6 +30,14 @@ bool local_need_reaches(const struct state *s, uint32_t g, transition_id at, dom
 struct local_need_status local_need_status_at(const struct state *s, uint32_t local_need,
                                               domain_id d);
 
+/* ---- local_clients.c ---- */
+
+/* Returns the limits of a dependency without those that no instance of the service notices. */
+uint8_t limits_for_instances(const struct state *s, uint32_t service, const struct need *need,
+                             uint8_t limits);
+/* If so, its effect on dependents can change although its answers don't. */
+bool may_lack_local_quorum(const struct state *s, uint32_t service);
+
 /* ---- assumed_needs.c ---- */
 
 uint8_t assumed_limits(const struct state *s, const struct need *need, uint16_t segment,

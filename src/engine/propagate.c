@@ -84,6 +84,7 @@ void propagation_undo(struct state *s, const struct step_record *r)
 	for (size_t i = 0; i < r->visited.len; i++)
 		schedule_service(s, state_service_of(s, r->visited.at[i].shard));
 	for (uint32_t v = next_service(s); v != NO_SERVICE; v = next_service(s)) {
+		limits_refresh(s, v); /* they depend on which of its instances are up */
 		if (s->segments.n > 1)
 			local_needs_recount(s, v);
 		if (service_answers_refresh(s, v))

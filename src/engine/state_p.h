@@ -338,9 +338,8 @@ static inline uint8_t state_limits(const struct state *s, uint32_t service, uint
 
 /* ---- unmet_need.c ---- */
 
-/* Fills shard_why.unmet. `viewpoint` is the replica whose view is reported, or NO_PEER. */
-void state_unmet_need(const struct state *s, uint32_t shard, uint16_t viewpoint,
-                      struct unmet_need *ret);
+/* Sets the unmet dependencies in an explanation that has its shard and its viewpoint. */
+void find_unmet_needs(const struct state *s, struct shard_why *why);
 
 /* ---- local_needs.c: dependencies within a domain (struct need.level) ---- */
 

@@ -1,4 +1,4 @@
-/* unmet_need - finds the most serious unmet dependency of a shard, for explanations */
+/* unmet_need - finds the unmet dependencies of a shard, for explanations */
 #include "engine/limits_p.h"
 #include "engine/state_p.h"
 
@@ -82,19 +82,40 @@ static bool has_effect(const struct unmet_need *u)
 	return u->going < u->shards || u->partly;
 }
 
-void state_unmet_need(const struct state *s, uint32_t shard, uint16_t viewpoint,
-                      struct unmet_need *ret)
+static int most_serious_first(const void *a, const void *b)
 {
-	uint32_t service = state_service_of(s, shard);
+	return ORDER(severity(b), severity(a));
+}
+
+void find_unmet_needs(const struct state *s, struct shard_why *why)
+{
+	const uint32_t service = state_service_of(s, why->shard);
 	const struct service *sv = &s->model->services[service];
-	uint16_t segment = segment_of(
-		&s->segments, shard_places(s->model, shard)[viewpoint == NO_PEER ? 0 : viewpoint]);
+	const uint16_t replica = why->viewpoint == NO_PEER ? 0 : why->viewpoint;
+	const uint16_t segment = segment_of(&s->segments, shard_places(s->model, why->shard)[replica]);
+	CLEANUP(vec_release) VEC(struct unmet_need) all = {0};
 
 	for (uint32_t i = 0; i < sv->nneeds; i++) {
-		struct unmet_need u = sv->needs[i].level ? find_unmet_local_need(s, shard, service, i)
-		                                         : count_available(s, &sv->needs[i], segment);
+		const struct need *need = &sv->needs[i];
+		const uint8_t limits = limits_of_need(s, need, segment);
 
-		if (has_effect(&u) && (ret->service == NO_SERVICE || severity(&u) > severity(ret)))
-			*ret = u;
+		if (limits && !limits_for_instances(s, service, need, limits))
+			continue;
+		struct unmet_need u = need->level ? find_unmet_local_need(s, why->shard, service, i) :
+		                                    count_available(s, need, segment);
+
+		u.stops_writes = limits & LIMIT_NO_WRITES;
+		u.stops_reads = limits & LIMIT_NO_READS;
+		u.limits_reads = limits & LIMIT_SOME_READS;
+		u.makes_stale = limits & LIMIT_STALE_READS;
+		if (has_effect(&u))
+			vec_push(&all, u);
 	}
+	if (!all.len)
+		return;
+	vec_sort(&all, most_serious_first);
+	why->unmet = all.at[0];
+	why->nunmet = (uint32_t)MIN(all.len, MAX_UNMET);
+	why->more_unmet = (uint32_t)all.len - why->nunmet;
+	memcpy(why->all_unmet, all.at, why->nunmet * sizeof(*all.at));
 }

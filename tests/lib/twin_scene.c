@@ -182,9 +182,54 @@ static void add_pass(enum answer writes, enum answer reads, struct dependency_li
 	left->some_reads |= reads == ANSWER_PARTIAL;
 }
 
-static void add_need(const struct asker *a, const struct need *need, struct dependency_limits *left)
+static void add_need(const struct asker *a, const struct service *client, const struct need *need,
+                     struct dependency_limits *left);
+
+/* Returns whether a shard serves all, or has a voter with a local quorum in the domain. */
+static bool serves_locally(const struct asker *a, uint32_t shard, domain_id d, bool reads)
 {
-	enum answer writes = service_for(a, need, false), reads = service_for(a, need, true);
+	const struct shard_condition *g = &a->w->shards[shard];
+	enum answer answer = reads ? g->outcome.reads : g->outcome.writes;
+	uint64_t served = g->alive & ~(reads ? g->outcome.unserved_reads : g->outcome.unserved_writes);
+
+	if (answer != ANSWER_PARTIAL || g->outcome.fallback)
+		return answer == ANSWER_YES;
+	for (uint32_t i = 0; i < shard_size(a->m, shard); i++)
+		if (served >> i & 1 && role_info[shard_roles(a->m, shard)[i]].votes
+		    && domain_lies_in(a->m, shard_places(a->m, shard)[i], d))
+			return true;
+	return false;
+}
+
+/* A missing local quorum only matters where the client has a replica that is up. */
+static enum answer service_for_client(const struct asker *a, const struct service *client, const struct need *need, bool reads)
+{
+	const struct service *sv = &a->m->services[need->service];
+	uint8_t level = local_quorum_level(&sv->sem, reads ? TARGET_READS : TARGET_WRITES);
+	enum answer answer = service_for(a, need, reads);
+	struct dependency_limits own = {0};
+
+	if (answer != ANSWER_PARTIAL || !level || need->mode == NEED_START || is_partitioned(a->m, a->w))
+		return answer;
+	ARRAY_EACH(further, sv->needs, sv->nneeds)
+		add_need(a, sv, further, &own);
+	for (uint32_t g = client->first_shard; g < client->first_shard + client->nshards; g++)
+		ARRAY_EACH(d, shard_places(a->m, g), shard_size(a->m, g)) {
+			if (is_down(a->m, a->w->marks, *d, DRAINED))
+				continue;
+			if (a->m->domains[*d].level < level || (reads ? own.some_reads : own.some_writes))
+				return ANSWER_PARTIAL;
+			for (uint32_t i = 0; i < sv->nshards; i++)
+				if (!serves_locally(a, sv->first_shard + i, twin_domain_of_level(a->m, *d, level), reads))
+					return ANSWER_PARTIAL;
+		}
+	return ANSWER_YES;
+}
+
+static void add_need(const struct asker *a, const struct service *client, const struct need *need,
+                     struct dependency_limits *left)
+{
+	enum answer writes = service_for_client(a, client, need, false), reads = service_for_client(a, client, need, true);
 
 	if (need->level)
 		return; /* dependencies with `in` are checked for each replica */
@@ -357,7 +402,7 @@ static void fill_sight(const struct shard_facts *s, const struct snapshot *w, ui
 		sight->domains = counted / 2 + 1;
 	for (uint32_t k = 0; k < s->service->nneeds; k++)
 		if (is_evaluated(how, k))
-			add_need(&a, &s->service->needs[k], &sight->left);
+			add_need(&a, s->service, &s->service->needs[k], &sight->left);
 }
 
 struct scene scene_of(const struct shard_facts *s, const struct snapshot *w, const struct shard_condition *g,

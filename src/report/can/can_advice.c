@@ -126,6 +126,58 @@ static void add_evacuations(struct can_parts *c)
 	}
 }
 
+/* Appends the domains in which the step takes the local quorum of a shard, unless `seen` has them. */
+static void list_stranded_domains(const struct can_parts *c, uint32_t shard, enum target target,
+                                  struct table *seen, place_list *ret)
+{
+	const struct model *m = c->form.model;
+	const uint8_t level = local_quorum_level(shard_semantics(m, shard), target);
+	domain_id last = NO_DOMAIN;
+
+	if (!level)
+		return;
+	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard)) {
+		if (m->domains[*place].level < level || domain_at_level(m, *place, level) == last)
+			continue;
+		last = domain_at_level(m, *place, level);
+		if (table_first(seen, last) != TABLE_END)
+			continue;
+		if (state_has_local_quorum(c->answer->after, shard, target, last))
+			continue;
+		if (state_has_local_quorum(c->question->start, shard, target, last)) {
+			table_add(seen, last, 0);
+			vec_push(ret, last);
+		}
+	}
+}
+
+/* The file doesn't list all clients, so nothing shows that none is left without its local quorum. */
+static void add_client_moves(struct can_parts *c)
+{
+	struct answer_form *a = &c->form;
+	CLEANUP(free_pointer) struct stranded_clients { struct table seen; place_list domains; } *of =
+		xcalloc(a->model->nservices + 1ul, sizeof(*of));
+
+	VEC_EACH(h, &c->answer->harmed) {
+		struct stranded_clients *own = &of[model_service_of(a->model, h->shard)];
+
+		if (!is_running(state_outcome(c->answer->after, h->shard)))
+			continue;
+		list_stranded_domains(c, h->shard, TARGET_WRITES, &own->seen, &own->domains);
+		list_stranded_domains(c, h->shard, TARGET_READS, &own->seen, &own->domains);
+	}
+	for (uint32_t service = 0; service < a->model->nservices; service++) {
+		place_list *domains = &of[service].domains;
+
+		if (domains->len)
+			answer_line(a, LABEL_FIRST, "send the clients of {service %u} in %s to another {kind %u}",
+			            service, answer_list(a, domains->at, domains->len, MOST_IN_PART, sb_add_place),
+			            a->model->domains[*domains->at].level);
+		vec_free(domains);
+		table_release(&of[service].seen);
+	}
+}
+
 /* ---- instead ---- */
 
 static void add_alternatives(struct can_parts *c)
@@ -169,6 +221,7 @@ void add_can_advice(struct can_parts *c)
 	VEC_EACH(handover, &a->handovers)
 		answer_add_handover(&c->form, handover);
 	add_evacuations(c);
+	add_client_moves(c);
 	if (a->catching_up.len)
 		answer_line(&c->form, LABEL_FIRST, "wait until %s %s caught up",
 		            answer_list(&c->form, a->catching_up.at, a->catching_up.len, MOST_IN_PART,
