@@ -59,22 +59,34 @@ void doubt_check_explain(struct doubt_check *c, const struct step *step, decidin
 
 /* ---- after steps: what does the result rest on? ---- */
 
+/* A bit for each doubt of a list. The last bit also stands for all later ones. */
+typedef uint32_t doubt_bits;
+enum { LAST_DOUBT_BIT = 31 };
+static inline doubt_bits doubt_bit(size_t index)
+{
+	return (doubt_bits)1 << MIN(index, LAST_DOUBT_BIT);
+}
+
 struct named_doubt {
-	doubt_list about; /* one doubt, or several with the same ID; empty if there is none */
+	/* if they decide, a doubt for each ID; otherwise doubts with the same ID, or none */
+	doubt_list about;
 	/* The result would be worse under a plausible reading. Otherwise it only rests on the doubt. */
 	bool decides;
+	doubt_bits *of_shard; /* [nshards] those under which it would be worse; NULL if none decides */
 };
 
 /*
- * Finds the doubt that matters most for the steps that led to a state: under its reading, a shard
- * would have been worse after one of them. Open doubts come first, then those that explain why a
- * service stopped, what the file lacks, and settings. `pause` is the longest accepted one, or
+ * Finds every open doubt under whose reading a shard would have been worse after one of the steps
+ * that led to a state. Without any, finds the assumption that matters most: one that explains why a
+ * service stopped, what the file lacks, or a setting. `pause` is the longest accepted one, or
  * DURATION_NONE for those of the services. `service` is the only one whose shards count, or
  * NO_SERVICE for all. Takes a few times as long as the steps, and copies of the model.
  */
 void find_named_doubt(const struct state *s, duration pause, uint32_t service,
                       struct named_doubt *ret);
-/* The same without the open doubts, for an answer that has considered those itself. */
+/* Returns `of_shard` for the doubts that decide about the last step, for the caller to free. */
+doubt_bits *find_doubted_shards(const struct state *s, duration pause, const deciding_list *doubts);
+/* Like find_named_doubt(), but without the open doubts, which the caller has considered. */
 void find_assumption(const struct state *s, duration pause, struct named_doubt *ret);
 /* Finds only a doubt that explains why a service stopped. */
 void find_doubt_about_stop(const struct state *s, struct named_doubt *ret);

@@ -6,6 +6,7 @@
 #ifndef ANALYSIS_OUTCOME_TABLE_H
 #define ANALYSIS_OUTCOME_TABLE_H
 
+#include "analysis/doubts.h"
 #include "analysis/load.h"
 #include "analysis/replica_table.h"
 
@@ -21,6 +22,7 @@ struct outcome_line {
 	bool pauses_differ;
 	duration slower;       /* how much longer the slowest writes take */
 	uint32_t ncut_off;     /* shards that accept writes only inside an isolated domain */
+	doubt_bits doubts;     /* under which one of its shards would be worse */
 	uint16_t sides[2];     /* of now->speakers, or 0 */
 };
 typedef VEC(const struct outcome_line *) outcome_line_list;
@@ -31,6 +33,8 @@ struct outcome_source {
 	const struct machine_load *machines; /* [ndomains] */
 	const bool *only;                    /* [nshards] the shards that get lines */
 	const duration *accepted_pause;      /* replaces the one that each service accepts */
+	const doubt_bits *doubts;            /* [nshards] see struct named_doubt */
+	size_t ndoubts;
 	bool are_pauses_over;                /* the last step only killed what was down long before */
 };
 
@@ -40,6 +44,7 @@ struct outcome_table {
 	VEC(struct outcome_line) lines; /* by service */
 	trouble_set *troubles;          /* [nservices] of all lines of each */
 	enum condition worst;
+	size_t ndoubts;                 /* as in the source; 0 if no line has any */
 	uint16_t *sides;                /* see engine/partition_sides.h; may be NULL */
 	struct replica_columns columns;
 	struct replica_table replicas;

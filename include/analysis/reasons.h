@@ -55,6 +55,9 @@ void reasons_release(struct reason_list *list);
 /* Returns whether the system chooses the machines with a copy. Then each has some of the data. */
 bool has_chosen_machines(const struct model *m, uint32_t shard);
 
+/* Returns whether a shard lacks the votes for writes or reads, whatever its dependencies do. */
+bool lacks_own_quorum(const struct shard_why *why, enum target target);
+
 /* All of the following append to the list. */
 
 /* The complete explanation, which is never empty. */

@@ -43,6 +43,7 @@ struct diag {
 	const char *label;        /* shown beside the marker under the line, or NULL */
 	const char *identity;     /* text for fingerprints instead of the message, or NULL */
 	const char *hint;         /* what to do next, or NULL */
+	const char **fixes;       /* its parts, if several are needed; NULL-terminated, or NULL */
 	const char *alternative;  /* what to do instead of that, or NULL */
 	/* the failure or the rule that it is about, as in the file: "2 rack + node"; or NULL */
 	const char *requirement;

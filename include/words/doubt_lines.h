@@ -7,6 +7,8 @@
 
 /* Adds what is unknown, and the ways to settle it: a command, a key of the file, and --assume. */
 void answer_add_unknown(struct answer_form *a, const struct doubt *d);
+/* Lines about several doubts are sorted by label, so a number ties each doubt's together. */
+void answer_number_lines(struct answer_form *a, size_t first_line, size_t number);
 /* Adds what a result assumes, or else what is unknown and decides it, if there is either. */
 void answer_add_named_doubt(struct answer_form *a, const struct named_doubt *named,
                             enum detail detail);

@@ -9,6 +9,8 @@
 void sb_add_name(struct strbuf *sb, const struct model *m, str_id name);
 void sb_add_name_of_service(struct strbuf *sb, const struct model *m, uint32_t service);
 void sb_add_name_of_shard(struct strbuf *sb, const struct model *m, uint32_t shard);
+/* Returns whether the name of a shard alone could be taken for another service, or its shard. */
+bool is_shard_name_ambiguous(const struct model *m, uint32_t shard);
 /* Returns the name of a level, or "shared". It isn't sanitized. */
 static inline const char *level_label(const struct model *m, uint8_t level)
 {

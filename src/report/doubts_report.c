@@ -28,10 +28,15 @@ static void json_setting(struct json *j, const struct doubt *d)
 
 void json_assumes(struct json *j, const struct model *m, const struct named_doubt *named)
 {
-	if (!named->about.len || !named->about.at[0]->assumes)
+	CLEANUP(vec_release) doubt_list assumed = {0};
+
+	VEC_EACH(d, &named->about)
+		if ((*d)->assumes)
+			vec_push(&assumed, *d);
+	if (!assumed.len)
 		return;
 	json_open_array(j, "assumes");
-	VEC_EACH(d, &named->about) {
+	VEC_EACH(d, &assumed) {
 		json_add(j, "{service: %s, text: %s, fix: ?%s", service_name(m, *d), (*d)->assumes,
 		         (*d)->fix);
 		if ((*d)->setting)

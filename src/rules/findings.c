@@ -58,13 +58,31 @@ static domain_id find_unknown_domain(const struct check *c, const struct finding
 static const char **list_details(const struct check *c, const struct finding_text *w)
 {
 	const struct strbuf *first = w->why.len ? &w->why : &w->further_why;
+	const size_t count = (w->why.len > 0) + w->causes.len + (w->further_why.len > 0);
+	size_t n = 0;
 
-	if (!w->why.len || !w->further_why.len)
-		return first->len ? share_text(c, first) : NULL;
-	const char **list = arena_alloc(&c->diags->arena, 3 * sizeof(*list));
-	list[0] = *share_text(c, &w->why);
-	list[1] = *share_text(c, &w->further_why);
+	if (!count)
+		return NULL;
+	if (count == 1 && first->len)
+		return share_text(c, first);
+	const char **list = arena_alloc(&c->diags->arena, (count + 1) * sizeof(*list));
+
+	if (w->why.len)
+		list[n++] = *share_text(c, &w->why);
+	VEC_EACH(cause, &w->causes)
+		list[n++] = *cause;
+	if (w->further_why.len)
+		list[n] = *share_text(c, &w->further_why);
 	return list;
+}
+
+static const char **list_fixes(const struct check *c, const struct finding_text *w)
+{
+	if (w->fixes.len < 2)
+		return NULL;
+	const char **list = arena_alloc(&c->diags->arena, (w->fixes.len + 1) * sizeof(*list));
+
+	return memcpy(list, w->fixes.at, w->fixes.len * sizeof(*list));
 }
 
 /* Replaces the fixes of a failure at an unknown location, because they could be wrong. */
@@ -77,6 +95,7 @@ static void explain_unknown_location(const struct check *c, struct finding_text 
 	const uint8_t level = c->m->domains[unknown].level;
 	sb_clear(&w->further_why);
 	sb_clear(&w->hint);
+	vec_clear(&w->fixes);
 	sb_clear(&w->alternative);
 	sb_add_phrase(&w->further_why, c->m, "the {level %u} of the machines in '{place %u}' is not known, "
 	              "so they may fail together", level, unknown);
@@ -112,6 +131,8 @@ static void each_text(struct finding_text *w, void (*apply)(struct strbuf *sb))
 void finding_text_release(struct finding_text *w)
 {
 	each_text(w, sb_release);
+	vec_free(&w->causes);
+	vec_free(&w->fixes);
 	vec_free(&w->failed);
 	vec_free(&w->rounds);
 }
@@ -160,6 +181,7 @@ struct diag *report_text(const struct check *c, const char *code, struct src_pos
 	explain_unknown_location(c, w);
 	d->details = list_details(c, w);
 	d->hint = w->hint.len ? *share_text(c, &w->hint) : NULL;
+	d->fixes = list_fixes(c, w);
 	d->alternative = w->alternative.len ? *share_text(c, &w->alternative) : NULL;
 	d->assumption = w->assumption.len ? *share_text(c, &w->assumption) : NULL;
 	if (w->identity.len)
@@ -220,6 +242,8 @@ void report_finding(const struct check *c, const struct finding *f)
 		if (is_left_out && i) /* the first one sets the result of the requirement */
 			continue;
 		each_text(&w, sb_clear);
+		vec_clear(&w.causes);
+		vec_clear(&w.fixes);
 		w.ndomains = 0;
 		w.is_about_placement = false;
 		if (c->detail != CHECK_WITHOUT_TEXTS)

@@ -80,9 +80,10 @@ static void identify_need(const struct check *c, const struct survive_goal *goal
 }
 
 static void explain_need(const struct check *c, const struct survive_goal *goal, enum target target,
-                         const struct need_failure *f, const struct root_cause *cause,
+                         const struct need_failure *f, const root_cause_list *causes,
                          struct finding_text *w)
 {
+	const struct root_cause *cause = causes->at;
 	const bool is_own = cause->needed == NO_SERVICE;
 
 	if (cause->shard == NO_SHARD) {
@@ -92,12 +93,12 @@ static void explain_need(const struct check *c, const struct survive_goal *goal,
 		sb_add(&w->hint, "place a quorum, and all that it needs, on one side of this network");
 		w->is_about_placement = true;
 	} else {
-		explain_root_cause(c, goal, cause, w);
+		explain_root_causes(c, goal, causes, w);
 	}
 	if (is_own && goal->repairs && !c->sv->repair.happens)
 		sb_add_phrase(&w->further_why, NULL, "{text %s} doesn't replace replicas automatically, so "
 		              "both failures count", c->sv->sem.system ? c->sv->sem.system : "the system");
-	if (!is_own && !w->alternative.len)
+	if (!is_own && causes->len == 1 && !w->alternative.len)
 		hint_weaker_need(c, goal, target, cause->needed, &w->alternative);
 }
 
@@ -112,15 +113,18 @@ static void report_need(const struct check *c, const struct survive_goal *goal, 
                         const struct need_failure *f)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.requirement = goal->text};
-	struct root_cause cause;
+	CLEANUP(vec_release) root_cause_list causes = {0};
 
 	set_need_failures(c, f, &w);
 	identify_need(c, goal, target, f, &w);
-	find_root_cause(c, &w, target, &cause);
-	const char *harm = target == TARGET_DATA ? loss_words(cause.why.outcome.data) : "stops";
+	find_root_causes(c, &w, target, &causes);
+	uint8_t data = DATA_SAFE;
+	VEC_EACH(cause, &causes)
+		data = MAX(data, cause->why.outcome.data);
+	const char *harm = target == TARGET_DATA ? loss_words(data) : "stops";
 	sb_add_phrase(&w.message, c->m, "'{name %u}' %s if %s", c->sv->name, harm, sb_text(&w.when));
 	set_result(c, survive_item(c, goal), REQUIREMENT_MISSED, "%s with %s", harm, sb_text(&w.names));
-	explain_need(c, goal, target, f, &cause, &w);
+	explain_need(c, goal, target, f, &causes, &w);
 	report_text(c, code_of(target, f), goal->pos, NULL, &w);
 }
 

@@ -1,11 +1,14 @@
 /*
- * root_cause - follows the dependencies that break a service to the one that needs a change
+ * root_cause - follows the dependencies that break a service to those that need a change
  *
  * The searches of analysis/needs.h only return failures. These are taken again in a state, which
  * knows why each shard stops.
  */
+#include "analysis/reasons.h"
 #include "rules/check_p.h"
 #include "words/phrases.h"
+
+enum { MAX_EXPLAINED_CAUSES = 8 }; /* each fix takes a search */
 
 /* ---- the chain of dependencies ---- */
 
@@ -53,7 +56,16 @@ static uint32_t first_broken_shard(const struct state *s, const struct service *
 	return NO_SHARD;
 }
 
-/* Returns whether a dependency is a reason why the shard misses the target. */
+/* A dependency with a broken shard may still provide enough. */
+static bool is_unavailable(const struct shard_why *why, uint32_t service)
+{
+	ARRAY_EACH(need, why->all_unmet, why->nunmet)
+		if (need->service == service)
+			return !need->met || need->stops_writes || need->stops_reads;
+	return why->more_unmet;
+}
+
+/* Returns whether such a dependency is a reason why the shard misses the target. */
 static bool is_passed_on(const struct service *sv, const struct need *need,
                          const struct shard_why *why, enum target target)
 {
@@ -61,53 +73,81 @@ static bool is_passed_on(const struct service *sv, const struct need *need,
 		return need_is_storage(sv, need);
 	if (need->level)
 		return why->unserved;
-	return need->service == why->unmet.service &&
-	       (why->need_stops_writes || why->need_stops_reads || why->need_freezes);
+	if (need->mode == NEED_FREEZE)
+		return why->need_freezes && (why->frozen_stop || need->service == why->unmet.service);
+	if (need->mode == NEED_START || need->mode == NEED_NO_NEW_MEMBERS)
+		return false;
+	if (target == TARGET_WRITES)
+		return why->need_stops_writes;
+	return need->mode != NEED_READ_ONLY || need->service == why->unmet.service;
 }
 
-/* Moves the cause to the dependency that is behind it. Returns false if there is none. */
-static bool follow_dependency(const struct model *m, const struct state *s,
-                              struct root_cause *cause)
+struct broken_service { uint32_t needed, service, shard; enum target target; };
+
+/* The services that are still to be explained, in a breadth-first search. */
+struct cause_search {
+	const struct state *state;
+	VEC(struct broken_service) queue;
+	bool *is_queued; /* [nservices] */
+};
+
+/* Queues the dependencies that are behind a cause. Returns whether there are any. */
+static bool follow_dependencies(struct cause_search *search, const struct root_cause *cause)
 {
+	const struct model *m = cause->why.model;
 	const struct service *sv = &m->services[cause->service];
+	bool any = false;
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds) {
 		const struct service *needed = &m->services[need->service];
+		struct broken_service next = {cause->needed, need->service, NO_SHARD, cause->target};
 
 		if (needed->implied || !is_passed_on(sv, need, &cause->why, cause->target))
 			continue;
-		enum target target = cause->target;
-		if (target != TARGET_DATA)
-			target = analysis_target_needed(need, target);
-		const uint32_t shard = target < TARGETS ? first_broken_shard(s, needed, target) : NO_SHARD;
-		if (shard == NO_SHARD)
+		if (next.target != TARGET_DATA && !is_unavailable(&cause->why, need->service))
 			continue;
-		cause->service = need->service;
-		cause->shard = shard;
-		cause->target = target;
-		state_why(s, shard, &cause->why);
-		return true;
+		if (next.target != TARGET_DATA)
+			next.target = analysis_target_needed(need, next.target);
+		if (next.target < TARGETS)
+			next.shard = first_broken_shard(search->state, needed, next.target);
+		if (next.shard == NO_SHARD)
+			continue;
+		any = true;
+		if (next.needed == NO_SERVICE)
+			next.needed = next.service;
+		if (!search->is_queued[next.service])
+			vec_push(&search->queue, next);
+		search->is_queued[next.service] = true;
 	}
-	return false;
+	return any;
 }
 
-void find_root_cause(const struct check *c, const struct finding_text *w, enum target target,
-                     struct root_cause *ret)
+void find_root_causes(const struct check *c, const struct finding_text *w, enum target target,
+                      root_cause_list *ret)
 {
-	const struct state *s = begin_trial(c, w);
+	struct cause_search search = {.state = begin_trial(c, w),
+	                              .is_queued = xcalloc(c->m->nservices, sizeof(bool))};
+	struct root_cause own = {.needed = NO_SERVICE, .service = c->service, .target = target,
+	                         .shard = first_broken_shard(search.state, c->sv, target)};
 
-	*ret = (struct root_cause){.needed = NO_SERVICE, .service = c->service, .target = target,
-	                           .shard = first_broken_shard(s, c->sv, target)};
-	if (ret->shard != NO_SHARD)
-		state_why(s, ret->shard, &ret->why);
-	/* services that need each other to start form a circle */
-	for (uint32_t links = 0; links < c->m->nservices && ret->shard != NO_SHARD; links++) {
-		if (!follow_dependency(c->m, s, ret))
-			break;
-		if (!links)
-			ret->needed = ret->service;
+	if (own.shard != NO_SHARD) {
+		state_why(search.state, own.shard, &own.why);
+		follow_dependencies(&search, &own);
 	}
+	for (size_t i = 0; i < search.queue.len; i++) {
+		const struct broken_service next = search.queue.at[i];
+		struct root_cause cause = {next.needed, next.service, next.shard, .target = next.target};
+
+		state_why(search.state, cause.shard, &cause.why);
+		const bool waits = follow_dependencies(&search, &cause);
+
+		if (!waits || lacks_own_quorum(&cause.why, cause.target))
+			vec_push(ret, cause);
+	}
+	if (!ret->len)
+		vec_push(ret, own);
 	end_trial(c);
+	free_all(search.queue.at, search.is_queued);
 }
 
 /* ---- reasons and fixes ---- */
@@ -150,29 +190,20 @@ static bool is_only_outlined(const struct check *c, const struct survive_goal *g
 	       c->m->domains[*shard_places(c->m, shard)].level < level;
 }
 
-void explain_root_cause(const struct check *c, const struct survive_goal *goal,
-                        const struct root_cause *cause, struct finding_text *w)
+/* Adds the reason of a dependency, and sets the fixes to its own. */
+static void explain_dependency(const struct check *c, const struct survive_goal *goal,
+                               const struct root_cause *cause, struct finding_text *w)
 {
-	CLEANUP(sb_release) struct strbuf name = {0}, of = {0}, for_it = {0};
+	CLEANUP(arena_release) struct arena names = {0};
 	struct check root = *c;
 
-	if (cause->needed == NO_SERVICE) {
-		add_failure_reason(&w->why, c, w, &cause->why, cause->target);
-		hint_root_cause(c, goal, cause, w);
-		return;
-	}
-	sb_add_phrase(&name, c->m, "{service %u}", cause->service);
-	sb_addf(&of, " of %s", sb_text(&name));
-	sb_addf(&for_it, " for %s", sb_text(&name));
 	select_service(&root, cause->service);
-	root.of_service = sb_text(&of);
-	root.for_service = sb_text(&for_it);
-	if (cause->needed == cause->service)
-		sb_add_phrase(&w->why, c->m, "it needs {service %u}", cause->service);
-	else
-		sb_add_phrase(&w->why, c->m, "it needs {service %u}, which waits for {service %u}",
-		              cause->needed, cause->service);
-	add_failure_reason(&w->further_why, &root, w, &cause->why, cause->target);
+	root.of_service = TEXT(&names, sb_add_phrase, c->m, " of {service %u}", cause->service);
+	root.for_service = TEXT(&names, sb_add_phrase, c->m, " for {service %u}", cause->service);
+	vec_push(&w->causes,
+	         TEXT(&c->diags->arena, add_failure_reason, &root, w, &cause->why, cause->target));
+	sb_clear(&w->hint);
+	sb_clear(&w->alternative);
 	if (cause->needed == cause->service && is_only_outlined(&root, goal, cause->shard)) {
 		sb_add_phrase(&w->hint, c->m, "list where {service %u} runs, in more than one {kind %u}",
 		              cause->service, widest_level(goal));
@@ -181,4 +212,59 @@ void explain_root_cause(const struct check *c, const struct survive_goal *goal,
 		return;
 	}
 	hint_root_cause(&root, goal, cause, w);
+}
+
+/* Returns the direct dependency that leads to a cause, or NO_SERVICE if the cause is one itself. */
+static uint32_t link_to(const struct root_cause *cause)
+{
+	return cause->needed == cause->service ? NO_SERVICE : cause->needed;
+}
+
+/* Adds a line that names the causes with the same link as `first`, unless it isn't the first. */
+static void name_causes(const struct check *c, const root_cause_list *causes,
+                        const struct root_cause *first, struct finding_text *w)
+{
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+	struct strbuf line = {0};
+
+	VEC_EACH(cause, causes) {
+		if (link_to(cause) != link_to(first))
+			continue;
+		if (cause < first)
+			return;
+		vec_push(&services, cause->service);
+	}
+	sb_add(&line, "it needs ");
+	if (link_to(first) != NO_SERVICE)
+		sb_add_phrase(&line, c->m, "{service %u}, which waits for ", first->needed);
+	sb_add_list_of(&line, c->m, services.at, services.len, services.len, sb_add_name_of_service);
+	vec_push(&w->causes, sb_to_arena(&line, &c->diags->arena));
+}
+
+void explain_root_causes(const struct check *c, const struct survive_goal *goal,
+                         const root_cause_list *causes, struct finding_text *w)
+{
+	struct arena *arena = &c->diags->arena;
+	const size_t explained = MIN(causes->len, MAX_EXPLAINED_CAUSES);
+
+	if (causes->at->needed == NO_SERVICE) {
+		add_failure_reason(&w->why, c, w, &causes->at->why, causes->at->target);
+		hint_root_cause(c, goal, causes->at, w);
+		return;
+	}
+	VEC_EACH(cause, causes)
+		name_causes(c, causes, cause, w);
+	ARRAY_EACH(cause, causes->at, explained) {
+		explain_dependency(c, goal, cause, w);
+		if (w->hint.len)
+			vec_push(&w->fixes, arena_strdup(arena, sb_text(&w->hint)));
+	}
+	if (causes->len == 1)
+		return;
+	if (explained < causes->len)
+		vec_push(&w->fixes, arena_printf(arena, "check again for %zu more", causes->len - explained));
+	sb_clear(&w->alternative); /* it would cure only one */
+	sb_clear(&w->hint);
+	VEC_EACH(fix, &w->fixes)
+		sb_addf(&w->hint, w->hint.len ? "; also %s" : "%s", *fix);
 }

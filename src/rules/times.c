@@ -187,15 +187,15 @@ static bool is_met_with_reads_only(const struct check *c, const struct time_find
 static void explain_outage(const struct check *c, const struct survive_goal *goal,
                            struct finding_text *w)
 {
-	struct root_cause cause;
+	CLEANUP(vec_release) root_cause_list causes = {0};
 
-	find_root_cause(c, w, TARGET_WRITES, &cause);
-	if (cause.needed == NO_SERVICE)
+	find_root_causes(c, w, TARGET_WRITES, &causes);
+	if (causes.at->needed == NO_SERVICE)
 		return;
 	sb_clear(&w->why);
 	sb_clear(&w->hint);
 	sb_clear(&w->alternative);
-	explain_root_cause(c, goal, &cause, w);
+	explain_root_causes(c, goal, &causes, w);
 }
 
 static void report_simulated(const struct check *c, const struct time_finding *t,

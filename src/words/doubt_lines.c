@@ -5,7 +5,7 @@
 #include "model/assumed_setting.h"
 #include "words/doubt_words.h"
 
-enum { MOST_SERVICES = 3 };
+enum { MOST_SERVICES = 3, MAX_UNKNOWNS = 6 };
 
 void list_reported_doubts(const struct model *m, doubt_list *ret)
 {
@@ -122,26 +122,43 @@ static void add_way_to_check(struct answer_form *a, const struct doubt *d, enum 
 		add_fix(a, LABEL_ASSUMES, d, false);
 }
 
+void answer_number_lines(struct answer_form *a, size_t first_line, size_t number)
+{
+	for (size_t i = first_line; i < a->lines.len; i++)
+		a->lines.at[i].subject = answer_text(a, "(%zu)", number);
+}
+
+static void add_unknowns(struct answer_form *a, const doubt_list *doubts, enum detail detail)
+{
+	const size_t shown = detail == DETAIL_ALL ? doubts->len : MIN(doubts->len, MAX_UNKNOWNS);
+
+	for (size_t i = 0; i < shown; i++) {
+		const size_t first_line = a->lines.len;
+
+		answer_add_unknown(a, doubts->at[i]);
+		answer_line(a, LABEL_RISK, "if %s, the result is worse",
+		            TEXT(&a->arena, sb_add_reading, a->model, doubts->at[i], NULL));
+		if (shown > 1)
+			answer_number_lines(a, first_line, i + 1);
+	}
+	if (shown < doubts->len)
+		answer_line(a, LABEL_UNKNOWN, "and %zu more, which --verbose lists", doubts->len - shown);
+}
+
 void answer_add_named_doubt(struct answer_form *a, const struct named_doubt *named,
                             enum detail detail)
 {
-	CLEANUP(sb_release) struct strbuf reading = {0};
-
-	if (!named->about.len)
+	if (named->decides)
+		add_unknowns(a, &named->about, detail);
+	if (named->decides || !named->about.len)
 		return;
 	const struct doubt *d = named->about.at[0];
 
-	if (!named->decides) {
-		if (d->reading == READING_STATED && a->model->services[d->service].without_system)
-			answer_add_unset_systems(a);
-		else
-			add_assumption(a, &named->about);
-		add_way_to_check(a, d, detail);
-		return;
-	}
-	answer_add_unknown(a, d);
-	sb_add_reading(&reading, a->model, d, NULL);
-	answer_line(a, LABEL_RISK, "if %s, the result is worse", sb_text(&reading));
+	if (d->reading == READING_STATED && a->model->services[d->service].without_system)
+		answer_add_unset_systems(a);
+	else
+		add_assumption(a, &named->about);
+	add_way_to_check(a, d, detail);
 }
 
 void answer_add_assumed_doubts(struct answer_form *a)

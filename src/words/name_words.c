@@ -149,3 +149,19 @@ void add_plain_place(struct strbuf *sb, const struct model *m, place_id p)
 	else
 		sb_add_place(sb, m, p);
 }
+
+bool is_shard_name_ambiguous(const struct model *m, uint32_t shard)
+{
+	const char *name = str_text(m->strings, m->shards[shard].name);
+	const uint32_t own = model_service_of(m, shard);
+
+	for (uint32_t service = 0; service < m->nservices; service++) {
+		const char *other = str_text(m->strings, m->services[service].name);
+
+		if (service == own || !strstr(name, other))
+			continue;
+		if (!strcmp(name, other) || shard_named(m, service, name, strlen(name)) != NO_SHARD)
+			return true;
+	}
+	return false;
+}

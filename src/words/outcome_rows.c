@@ -27,7 +27,7 @@ typedef VEC(struct listed_line) listed_lines;
 
 static bool is_affected(const struct outcome_line *line)
 {
-	return line->troubles || line->pause;
+	return line->troubles || line->pause || line->doubts;
 }
 
 /* A pause is over by now. */
@@ -158,7 +158,7 @@ static const char *name_of_shard(struct answer_form *a, uint32_t shard)
 	const char *name = answer_text(a, "{shard %u}", shard);
 	const char *unit = unit_word(&m->services[service], false);
 
-	if (!strncmp(name, owner, strlen(owner)))
+	if (!strncmp(name, owner, strlen(owner)) && !is_shard_name_ambiguous(m, shard))
 		return name;
 	if (!strncmp(name, unit, strlen(unit)))
 		return answer_text(a, "%s, %s", owner, name);
@@ -184,6 +184,7 @@ struct row_form {
 	enum row_tense tense;
 	enum detail detail;
 	bool has_data;
+	size_t ndoubts;
 };
 
 static void add_quorum_cell(struct answer_form *a, const struct outcome_line *line)
@@ -222,6 +223,20 @@ static void add_time_cells(struct answer_form *a, const struct outcome_line *lin
 	                                                                            : line->pause);
 }
 
+/* Several unknowns have numbers in the lines below the table. */
+static void add_doubt_cell(struct answer_form *a, doubt_bits doubts, size_t ndoubts)
+{
+	CLEANUP(sb_release) struct strbuf numbers = {0};
+
+	for (unsigned i = 0; i <= LAST_DOUBT_BIT; i++)
+		if (doubts & doubt_bit(i))
+			sb_addf(&numbers, i < LAST_DOUBT_BIT ? "(%u)" : "(%u or later)", i + 1);
+	if (!doubts)
+		answer_cell(a, TONE_PLAIN, "-");
+	else
+		answer_cell(a, TONE_WARNING, "%s", ndoubts == 1 ? "yes" : sb_text(&numbers));
+}
+
 static void add_row(struct answer_form *a, struct listed_line listed, const struct row_form *form)
 {
 	const struct outcome_line *line = listed.line;
@@ -240,16 +255,25 @@ static void add_row(struct answer_form *a, struct listed_line listed, const stru
 		add_data_cell(a, line);
 	if (form->detail == DETAIL_ALL)
 		add_time_cells(a, line);
+	if (form->ndoubts)
+		add_doubt_cell(a, line->doubts, form->ndoubts);
 }
 
 static void add_headings(struct answer_form *a, const struct row_form *form)
 {
-	const char *state = form->tense == TENSE_NOW ? "Now" : "Then";
+	const char *titles[MOST_ANSWER_COLUMNS] = {"Service", "Quorum"};
+	size_t n = 2;
 
-	if (form->detail == DETAIL_ALL)
-		answer_headings(a, "Service", "Quorum", state, "Data", "RPO", "RTO");
-	else
-		answer_headings(a, "Service", "Quorum", state, form->has_data ? "Data" : NULL);
+	titles[n++] = form->tense == TENSE_NOW ? "Now" : "Then";
+	if (form->has_data)
+		titles[n++] = "Data";
+	if (form->detail == DETAIL_ALL) {
+		titles[n++] = "RPO";
+		titles[n++] = "RTO";
+	}
+	if (form->ndoubts)
+		titles[n] = "In doubt";
+	answer_headings_of(a, titles);
 }
 
 /* ---- rows that are folded ---- */
@@ -340,7 +364,8 @@ void answer_add_outcome_rows(struct answer_form *a, const struct outcome_table *
                              enum row_tense tense, enum detail detail)
 {
 	const struct row_form form = {
-		tense, detail, tense == TENSE_NOW || detail == DETAIL_ALL || has_unsafe_data(t)};
+		tense, detail, tense == TENSE_NOW || detail == DETAIL_ALL || has_unsafe_data(t),
+		t->ndoubts};
 	CLEANUP(free_pointer) bool *is_shown = xcalloc(t->lines.len + 1, sizeof(*is_shown));
 	CLEANUP(vec_release) outcome_line_list all = {0}, shown = {0};
 	CLEANUP(vec_release) listed_lines listed = {0};

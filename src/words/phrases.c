@@ -46,7 +46,10 @@ static void add_shard_with_service(struct strbuf *sb, const struct model *m, uin
 	const str_id service = m->services[model_service_of(m, shard)].name;
 
 	sb_add_name(sb, m, name);
-	if (strstr(str_text(m->strings, name), str_text(m->strings, service)))
+	if (name == service)
+		return;
+	if (strstr(str_text(m->strings, name), str_text(m->strings, service)) &&
+	    !is_shard_name_ambiguous(m, shard))
 		return;
 	sb_add(sb, " of ");
 	sb_add_name(sb, m, service);

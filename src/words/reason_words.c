@@ -228,7 +228,7 @@ static bool fill_list(struct reason_writer *w, const char *slot)
 		if (named < r->nids && w->why->more_sides)
 			sb_add(w->sb, " (further sides are not tracked)");
 	} else if (!strcmp(slot, "services")) {
-		sb_add_list_of(w->sb, m, r->ids, r->nids, r->nids, sb_add_name_of_service);
+		sb_add_list_of(w->sb, m, r->ids, r->nids, r->nids, sb_add_needed_service);
 	} else if (!strcmp(slot, "any service")) {
 		add_any_service(w->sb, m, r);
 	} else if (!strcmp(slot, "dependency") && r->nids == 1) {

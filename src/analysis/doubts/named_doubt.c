@@ -1,5 +1,5 @@
 /*
- * named_doubt - finds the doubt that the result of steps rests on, for `whatif` and the explorer
+ * named_doubt - finds the doubts that the result of steps rests on, for `whatif` and the explorer
  *
  * The steps are played again under readings, and the outcomes of both are compared.
  */
@@ -16,6 +16,7 @@ struct doubt_search {
 	/* the doubt under which a shard was worst so far, and by how much: 0 if none was worse */
 	const struct doubt *found;
 	int worse;
+	VEC(uint32_t) worse_shards; /* also of dependents; may have repeats */
 };
 
 /* ---- how much worse an outcome is ---- */
@@ -84,15 +85,21 @@ static void compare_shard(struct doubt_search *c, const struct reading *r, const
 	const uint32_t service = model_service_of(c->m, shard);
 	const struct service *sv = &c->m->services[service];
 	const struct doubt *d = doubt_about(r, service);
+	const struct doubt *cause = d ? d : r->doubts.at[0];
 
-	if (!d || (c->service != NO_SERVICE && service != c->service))
+	if (c->service != NO_SERVICE && service != c->service)
 		return;
 	const struct outcome *a = state_outcome(is, shard), *b = state_outcome(then, shard);
 	duration pause = c->pause == DURATION_NONE ? accepted_pause(sv) : c->pause;
-	const bool can_pause = d->otherwise || d->reading == READING_PLACE;
+	const bool can_pause = cause->otherwise || cause->reading == READING_PLACE;
 	int worse = can_pause ? compare_harm(sv, a, b, pause) : compare_availability(a, b);
 
-	if (worse > c->worse || (worse && worse == c->worse && d->service < c->found->service)) {
+	if (!worse)
+		return;
+	vec_push(&c->worse_shards, shard);
+	if (!d)
+		return;
+	if (worse > c->worse || (worse == c->worse && d->service < c->found->service)) {
 		c->worse = worse;
 		c->found = d;
 	}
@@ -177,23 +184,41 @@ static void compare_under_values(struct doubt_search *c, const doubt_list *value
 		compare_under(c, &chosen, strength);
 }
 
-static void find_open_doubt(struct doubt_search *c)
+/* Searches anew, under the open doubts that have the ID of `d`. */
+static void try_open_doubt(struct doubt_search *c, const doubt_list *open, const struct doubt *d)
 {
-	CLEANUP(vec_release) doubt_list open = {0}, ids = {0}, same_id = {0};
+	CLEANUP(vec_release) doubt_list same_id = {0};
+
+	c->found = NULL;
+	c->worse = 0;
+	vec_clear(&c->worse_shards);
+	list_doubts_with_id(open, d->id, &same_id);
+	if (d->reading == READING_MORE)
+		c->found = steps_take_doubted(c->s, d) ? d : NULL;
+	else if (d->otherwise)
+		compare_under_values(c, &same_id, READ_PLAUSIBLY);
+	else
+		compare_under(c, &same_id, READ_PLAUSIBLY);
+}
+
+static void find_open_doubts(struct doubt_search *c, struct named_doubt *ret)
+{
+	CLEANUP(vec_release) doubt_list open = {0}, ids = {0};
 
 	list_open_doubts(c->m, &open);
 	list_first_of_each_id(&open, &ids);
 	VEC_EACH(id, &ids) {
-		if (c->found)
-			return;
-		list_doubts_with_id(&open, (*id)->id, &same_id);
-		if ((*id)->reading == READING_MORE)
-			c->found = steps_take_doubted(c->s, *id) ? *id : NULL;
-		else if ((*id)->otherwise)
-			compare_under_values(c, &same_id, READ_PLAUSIBLY);
-		else
-			compare_under(c, &same_id, READ_PLAUSIBLY);
+		try_open_doubt(c, &open, *id);
+		if (!c->found)
+			continue;
+		if (!ret->of_shard)
+			ret->of_shard = xcalloc(c->m->nshards + 1ul, sizeof(*ret->of_shard));
+		VEC_EACH(shard, &c->worse_shards)
+			ret->of_shard[*shard] |= doubt_bit(ret->about.len);
+		vec_push(&ret->about, c->found);
+		ret->decides = true;
 	}
+	vec_free(&c->worse_shards);
 }
 
 /* ---- doubts that explain why a service stopped ---- */
@@ -286,6 +311,7 @@ static void find_other_doubt(struct doubt_search *c, struct named_doubt *ret)
 	if (ret->about.len)
 		return;
 	find_unlikely_doubt(c);
+	vec_free(&c->worse_shards);
 	if (c->found)
 		vec_push(&ret->about, c->found);
 }
@@ -295,12 +321,30 @@ void find_named_doubt(const struct state *s, duration pause, uint32_t service,
 {
 	struct doubt_search c = search_in(s, pause, service);
 
-	find_open_doubt(&c);
-	*ret = (struct named_doubt){.decides = c.found};
-	if (c.found)
-		vec_push(&ret->about, c.found);
-	else
+	*ret = (struct named_doubt){0};
+	find_open_doubts(&c, ret);
+	if (!ret->decides)
 		find_other_doubt(&c, ret);
+}
+
+doubt_bits *find_doubted_shards(const struct state *s, duration pause, const deciding_list *doubts)
+{
+	struct doubt_search c = search_in(s, pause, NO_SERVICE);
+	doubt_bits *of_shard = xcalloc(c.m->nshards + 1ul, sizeof(*of_shard));
+	CLEANUP(vec_release) doubt_list open = {0};
+
+	list_open_doubts(c.m, &open);
+	for (size_t i = 0; i < doubts->len; i++) {
+		const struct deciding_doubt *deciding = &doubts->at[i];
+
+		try_open_doubt(&c, &open, deciding->doubt);
+		if (deciding->harm.nshards && deciding->harm.shard < c.m->nshards)
+			vec_push(&c.worse_shards, deciding->harm.shard);
+		VEC_EACH(shard, &c.worse_shards)
+			of_shard[*shard] |= doubt_bit(i);
+	}
+	vec_free(&c.worse_shards);
+	return of_shard;
 }
 
 void find_assumption(const struct state *s, duration pause, struct named_doubt *ret)
@@ -320,4 +364,6 @@ void find_doubt_about_stop(const struct state *s, struct named_doubt *ret)
 void named_doubt_release(struct named_doubt *d)
 {
 	vec_free(&d->about);
+	free(d->of_shard);
+	d->of_shard = NULL;
 }

@@ -48,6 +48,13 @@ static const struct term_result *find_short_count(const struct verdict_why *quor
 	return NULL;
 }
 
+bool lacks_own_quorum(const struct shard_why *why, enum target target)
+{
+	if (target == TARGET_DATA || why->outcome.held || why->unserved)
+		return false;
+	return find_short_count(target == TARGET_WRITES ? &why->write : &why->read);
+}
+
 static enum member_noun counted_member(const struct shard_why *why, const struct term_result *term)
 {
 	const uint32_t size = shard_size(why->model, why->shard);

@@ -5,40 +5,89 @@
 #define READ_MODES (MODE(NEED_PASS) | MODE(NEED_DOWN))
 #define COORDINATOR_MODES (READ_MODES | MODE(NEED_READ_ONLY) | MODE(NEED_FREEZE))
 
-/*
- * Adds a reason for the dependency that is known to be unavailable, or else one with all that could
- * be. A reason with a level is about dependencies within the domain of each replica.
- */
+/* A reason with a level is about dependencies within the domain of each replica. */
+static bool is_cause(const struct unmet_need *need, const struct reason *reason, unsigned modes)
+{
+	const bool is_local = need->within != NO_DOMAIN;
+
+	if (!(MODE(need->mode) & modes) || is_local != (reason->level != 0))
+		return false;
+	if (reason->kind == REASON_NEED_NOT_READABLE)
+		return need->stops_reads;
+	if (reason->kind == REASON_NEED_NOT_WRITABLE)
+		return need->stops_writes;
+	if (reason->kind == REASON_NEED_STALE)
+		return need->makes_stale;
+	return !need->met;
+}
+
+static void add_for_need(struct reason_list *list, struct reason reason,
+                         const struct unmet_need *need)
+{
+	reason.ids = &need->service;
+	reason.nids = 1;
+	reason.is_elsewhere = need->elsewhere;
+	push_reason(list, reason);
+}
+
+/* Adds the reason for each dependency that is known to cause it, or else once for all that could. */
 static void add_with_needs(struct reason_list *list, struct reason reason, unsigned modes)
 {
-	const struct service *sv = service_of(list->why);
-	const struct unmet_need *unmet = &list->why->unmet;
-	CLEANUP(vec_release) VEC(uint32_t) possible = {0};
+	const struct shard_why *why = list->why;
+	const struct service *sv = service_of(why);
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
-	reason.is_elsewhere = unmet->service != NO_SERVICE && unmet->elsewhere;
-	ARRAY_EACH(need, sv->needs, sv->nneeds) {
-		if (!(MODE(need->mode) & modes) || !need->level != !reason.level)
+	ARRAY_EACH(need, why->all_unmet, why->nunmet) {
+		if (!is_cause(need, &reason, modes))
 			continue;
-		if (need->service == unmet->service)
-			vec_clear(&possible);
-		vec_push(&possible, need->service);
-		if (need->service == unmet->service)
-			break;
+		vec_push(&services, need->service);
+		if (!reason.level) /* otherwise, its number of replicas is for all of them together */
+			add_for_need(list, reason, need);
 	}
-	reason.ids = possible.at;
-	reason.nids = (uint32_t)possible.len;
+	if (services.len && !reason.level)
+		return;
+	if (!services.len)
+		ARRAY_EACH(need, sv->needs, sv->nneeds)
+			if (MODE(need->mode) & modes && !need->level == !reason.level)
+				vec_push(&services, need->service);
+	reason.ids = services.at;
+	reason.nids = (uint32_t)services.len;
 	push_reason(list, reason);
+}
+
+bool is_blocking_need(const struct shard_why *why, const struct unmet_need *need)
+{
+	if (need->stops_writes || need->stops_reads)
+		return true;
+	if (need->within != NO_DOMAIN)
+		return why->unserved;
+	if (need->mode == NEED_FREEZE)
+		return why->frozen_stop && why->need_freezes;
+	return need->mode == NEED_START && why->outcome.starting;
+}
+
+void list_more_needs(struct reason_list *list)
+{
+	if (list->why->more_unmet)
+		add_reason(list, REASON_MORE_NEEDS, .have = list->why->more_unmet);
 }
 
 /* ---- requests ---- */
 
-void list_blocking_needs(struct reason_list *list)
+void list_blocking_needs(struct reason_list *list, bool with_writes)
 {
-	if (list->why->need_stops_reads)
+	const struct shard_why *why = list->why;
+	const struct reason not_writable = {.kind = REASON_NEED_NOT_WRITABLE};
+
+	if (why->need_stops_reads)
 		add_with_needs(list, (struct reason){.kind = REASON_NEED_NOT_READABLE}, READ_MODES);
-	else if (list->why->need_stops_writes)
-		add_with_needs(list, (struct reason){.kind = REASON_NEED_NOT_WRITABLE},
-		               MODE(NEED_READ_ONLY) | MODE(NEED_PASS));
+	else if (why->need_stops_writes)
+		add_with_needs(list, not_writable, MODE(NEED_READ_ONLY) | MODE(NEED_PASS));
+	if (why->need_stops_reads && with_writes)
+		ARRAY_EACH(need, why->all_unmet, why->nunmet)
+			if (need->stops_writes && !need->stops_reads)
+				add_for_need(list, not_writable, need);
+	list_more_needs(list);
 }
 
 static void add_limiting_need(struct reason_list *list, const struct unmet_need *need,
@@ -59,10 +108,20 @@ static void add_limiting_need(struct reason_list *list, const struct unmet_need 
 
 void list_limiting_needs(struct reason_list *list, enum about about)
 {
-	if (list->why->unmet.service == NO_SERVICE)
+	const unsigned modes = about == ABOUT_READS ? READ_MODES : READ_MODES | MODE(NEED_READ_ONLY);
+	bool any = false;
+
+	ARRAY_EACH(need, list->why->all_unmet, list->why->nunmet) {
+		if (!(MODE(need->mode) & modes) || need->within != NO_DOMAIN)
+			continue;
+		if (!need->met && !need->limits_reads)
+			continue;
+		add_limiting_need(list, need, about);
+		any = true;
+	}
+	if (!any)
 		add_reason(list, REASON_SOME_NEED_PARTIAL);
-	else
-		add_limiting_need(list, &list->why->unmet, about);
+	list_more_needs(list);
 }
 
 void list_stale_needs(struct reason_list *list)

@@ -93,7 +93,7 @@ void list_write_reasons(struct reason_list *list)
 		return;
 	}
 	if (why->outcome.writes == ANSWER_NO && why->need_stops_writes)
-		list_blocking_needs(list);
+		list_blocking_needs(list, true);
 	list_write_causes(list, false);
 }
 
@@ -106,7 +106,7 @@ void list_read_reasons(struct reason_list *list)
 		return;
 	}
 	if (why->need_stops_reads)
-		list_blocking_needs(list);
+		list_blocking_needs(list, false);
 	list_read_causes(list, false);
 	list_stale_reads(list);
 }
@@ -182,7 +182,7 @@ static void list_outage(struct reason_list *list)
 	const size_t first = list->all.len;
 
 	if (why->need_stops_reads || o->writes == ANSWER_NO)
-		list_blocking_needs(list);
+		list_blocking_needs(list, true);
 	if (has_waiting_replicas(why))
 		list_waiting_replicas(list);
 	else if (o->writes != ANSWER_YES)

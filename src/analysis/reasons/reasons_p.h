@@ -46,9 +46,13 @@ bool has_ack_terms(const struct shard_why *why);
 /* ---- need_reasons.c ---- */
 
 /* The dependencies that stop writes or reads, make some requests fail, or make reads stale. */
-void list_blocking_needs(struct reason_list *list);
+void list_blocking_needs(struct reason_list *list, bool with_writes);
 void list_limiting_needs(struct reason_list *list, enum about about);
 void list_stale_needs(struct reason_list *list);
+/* Counts the unmet dependencies that the explanation has no room for. */
+void list_more_needs(struct reason_list *list);
+/* Returns whether an unmet dependency keeps a stopped shard from running. */
+bool is_blocking_need(const struct shard_why *why, const struct unmet_need *need);
 /*
  * The decision that the shard can't make without a dependency, such as electing a leader. If it
  * `lacks_votes` anyway, only a decision that would help.

@@ -3,16 +3,43 @@
 
 /* ---- requests ---- */
 
+/* The row names `awaited`. */
 static void list_wait(struct reason_list *list, uint32_t awaited)
 {
 	const struct shard_why *why = list->why;
+	uint32_t others[MAX_UNMET], n = 0;
 
-	if (why->unserved)
-		add_reason(list, REASON_NEEDS_BESIDE, .service = awaited);
-	else if (why->frozen_stop && why->need_freezes)
-		add_reason(list, REASON_NEEDS_FOR_FAILOVER, .service = awaited);
-	if (why->unmet.elsewhere)
-		add_reason(list, REASON_NEED_ACROSS_PARTITION, .service = awaited);
+	ARRAY_EACH(need, why->all_unmet, why->nunmet) {
+		const uint32_t service = need->service;
+
+		if (is_part_of_service(&why->model->services[service]))
+			continue;
+		if (service != awaited && !is_blocking_need(why, need))
+			continue;
+		if (need->within != NO_DOMAIN && why->unserved)
+			add_reason(list, REASON_NEEDS_BESIDE, .service = service);
+		else if (need->mode == NEED_FREEZE && is_blocking_need(why, need))
+			add_reason(list, REASON_NEEDS_FOR_FAILOVER, .service = service);
+		else if (service != awaited && !need->elsewhere)
+			others[n++] = service;
+		if (need->elsewhere)
+			add_reason(list, REASON_NEED_ACROSS_PARTITION, .service = service);
+	}
+	if (n)
+		add_reason(list, REASON_ALSO_WAITS, .ids = others, .nids = n);
+	list_more_needs(list);
+}
+
+static void list_limits(struct reason_list *list)
+{
+	uint32_t services[MAX_UNMET], n = 0;
+
+	ARRAY_EACH(need, list->why->all_unmet, list->why->nunmet)
+		if (need->met)
+			services[n++] = need->service;
+	if (n)
+		add_reason(list, REASON_NEEDS, .ids = services, .nids = n);
+	list_more_needs(list);
 }
 
 static void list_leaders(struct reason_list *list)
@@ -116,7 +143,7 @@ void list_problem_reasons(struct reason_list *list, const struct state *s,
 	else if (now->waits_for != NO_SERVICE)
 		list_wait(list, now->waits_for);
 	else if (now->limited_by != NO_SERVICE)
-		add_reason(list, REASON_NEEDS, .ids = &now->limited_by, .nids = 1);
+		list_limits(list);
 	else if (is_failing && now->quorum.margin != QUORUM_LOST && !list->why->waiting)
 		list_failing_requests(list);
 	if (has_waiting_replicas(list->why))

@@ -145,6 +145,8 @@ static void add_shard(struct outcome_line *line, const struct outcome_table *t,
 	count_shard(line, shard, o->writes == ANSWER_NO || source->are_pauses_over ? 0 : o->rto);
 	if (may_be_overloaded && is_on_overloaded_machine(t->model, shard, source->machines))
 		line->troubles |= TROUBLE_OVERLOAD;
+	if (source->doubts)
+		line->doubts |= source->doubts[shard];
 	line->ncut_off += is_cut_off(t->state, shard);
 }
 
@@ -203,6 +205,8 @@ static void complete_table(struct outcome_table *t, const struct outcome_source 
 		const duration own = accepted_pause(&m->services[line->service]);
 
 		complete_troubles(line, source->accepted_pause ? *source->accepted_pause : own);
+		if (line->doubts)
+			t->ndoubts = source->ndoubts;
 		t->troubles[line->service] |= line->troubles;
 		t->worst = worse_condition(t->worst, condition_of(line->troubles));
 	}

@@ -146,13 +146,6 @@ static void add_risk(struct can_parts *c, const struct deciding_doubt *doubts, s
 	answer_line(&c->form, LABEL_RISK, "if %s, %s", sb_text(&readings), sb_text(&harm));
 }
 
-/* The lines about several doubts are sorted by label, so a number ties them together. */
-static void number_lines(struct answer_form *a, size_t first_line, size_t number)
-{
-	for (size_t i = first_line; i < a->lines.len; i++)
-		a->lines.at[i].subject = answer_text(a, "(%zu)", number);
-}
-
 static void add_doubts(struct can_parts *c)
 {
 	const deciding_list *doubts = &c->answer->doubts;
@@ -165,7 +158,7 @@ static void add_doubts(struct can_parts *c)
 		if (deciding->alone)
 			add_risk(c, deciding, 1);
 		if (shown > 1)
-			number_lines(&c->form, first_line, (size_t)(deciding - doubts->at) + 1);
+			answer_number_lines(&c->form, first_line, (size_t)(deciding - doubts->at) + 1);
 	}
 	if (!doubts->at->alone)
 		add_risk(c, doubts->at, doubts->len);

@@ -10,9 +10,14 @@ static void add_table(struct can_parts *c, struct outcome_table *t)
 {
 	const struct maintenance_question *q = c->question;
 	CLEANUP(free_pointer) bool *concerned = find_concerned_shards(q, c->answer);
+	CLEANUP(free_pointer) doubt_bits *doubted = NULL;
+	const deciding_list *doubts = &c->answer->doubts;
 
+	if (doubts->len)
+		doubted = find_doubted_shards(c->answer->after, q->pause, doubts);
 	outcome_table_init(t, &(struct outcome_source){
 		.state = c->answer->after, .only = concerned, .machines = c->answer->machines,
+		.doubts = doubted, .ndoubts = doubts->len,
 		.accepted_pause = q->pause == DURATION_NONE ? NULL : &q->pause});
 	answer_add_outcome_rows(&c->form, t, TENSE_THEN, c->report->detail);
 }

@@ -338,7 +338,9 @@ static void add_entry(struct printer *p, const struct diag *const *findings, siz
 		collect_shards(&shards, *d);
 		for (const char **detail = (*d)->details; detail && *detail; detail++)
 			collect_note(&details, *d, *detail);
-		if ((*d)->hint)
+		for (const char **fix = (*d)->fixes; fix && *fix; fix++)
+			collect_note(&hints, *d, *fix);
+		if ((*d)->hint && !(*d)->fixes)
 			collect_note(&hints, *d, (*d)->hint);
 		if ((*d)->alternative)
 			collect_note(&alternatives, *d, (*d)->alternative);

@@ -44,10 +44,12 @@ static void take_step(struct played_steps *p)
 		answer_add_load(a, p->load.machines);
 }
 
-static void begin_table(struct outcome_table *t, const struct played_steps *p)
+static void begin_table(struct outcome_table *t, const struct played_steps *p,
+                        const struct named_doubt *doubt)
 {
 	outcome_table_init(t, &(struct outcome_source){
 		.state = p->state, .machines = p->load.machines,
+		.doubts = doubt->of_shard, .ndoubts = doubt->about.len,
 		.are_pauses_over = p->ntaken <= p->q->nfound});
 }
 
@@ -105,7 +107,7 @@ static void report_earlier_step(FILE *out, struct played_steps *p)
 {
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
-	begin_table(&t, p);
+	begin_table(&t, p, &(struct named_doubt){0});
 	if (p->q->detail == DETAIL_ALL) {
 		set_headline(p, &t, false);
 		answer_add_state(&p->form, &t, DETAIL_ALL);
@@ -141,7 +143,7 @@ void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
 			report_earlier_step(out, &p);
 	}
 	find_named_doubt(s, DURATION_NONE, NO_SERVICE, &doubt);
-	begin_table(&t, &p);
+	begin_table(&t, &p, &doubt);
 	set_headline(&p, &t, doubt.decides);
 	answer_add_state(&p.form, &t, q->detail);
 	add_doubts(&p, &doubt);
