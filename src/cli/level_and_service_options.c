@@ -104,18 +104,20 @@ int service_option(const struct invocation *in, const struct model *m, uint32_t 
 	if (!name || *ret != NO_SERVICE)
 		return EXIT_OK;
 	struct suggestion s = suggest_for(name);
+	uint32_t n = 0;
 	for (uint32_t i = 0; i < m->nservices; i++) {
 		const char *service = str_text(m->strings, m->services[i].name);
 
-		if (!is_part_of_service(&m->services[i]))
-			suggest_offer(&s, service);
-		if (i < SERVICES_LISTED)
-			names[i] = service;
+		if (is_part_of_service(&m->services[i]))
+			continue;
+		suggest_offer(&s, service);
+		if (n < SERVICES_LISTED)
+			names[n] = service;
+		n++;
 	}
 	if (s.best || !m->nservices)
 		return report_unknown_name("the file has no service", &s);
-	sb_add_names(&first, names, m->nservices < SERVICES_LISTED ? m->nservices : SERVICES_LISTED,
-	             m->nservices);
+	sb_add_names(&first, names, MIN(n, SERVICES_LISTED), n);
 	return report_argument_error("unknown service '%s'; the file has %s", name, sb_text(&first));
 }
 

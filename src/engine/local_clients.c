@@ -1,7 +1,7 @@
 /*
  * local_clients - whether a dependent notices that some domain lacks its local quorum
  *
- * Each instance is a client in its own domain, and one that is down sends no requests. Wherever that
+ * Each instance is a client in its own domain, and one that is down sends no requests. Where that
  * doesn't settle it, as in a partition, some requests count as failing.
  */
 #include "engine/limits_p.h"

@@ -30,7 +30,7 @@ static void add_for_need(struct reason_list *list, struct reason reason,
 	push_reason(list, reason);
 }
 
-/* Adds the reason for each dependency that is known to cause it, or else once for all that could. */
+/* Adds the reason for each dependency that is known to cause it, or once for all that could. */
 static void add_with_needs(struct reason_list *list, struct reason reason, unsigned modes)
 {
 	const struct shard_why *why = list->why;

@@ -126,7 +126,7 @@ static void add_evacuations(struct can_parts *c)
 	}
 }
 
-/* Appends the domains in which the step takes the local quorum of a shard, unless `seen` has them. */
+/* Appends the domains in which the step takes the local quorum of a shard, each once. */
 static void list_stranded_domains(const struct can_parts *c, uint32_t shard, enum target target,
                                   struct table *seen, place_list *ret)
 {
@@ -151,7 +151,7 @@ static void list_stranded_domains(const struct can_parts *c, uint32_t shard, enu
 	}
 }
 
-/* The file doesn't list all clients, so nothing shows that none is left without its local quorum. */
+/* The file doesn't list all clients, so some may be left without their local quorum. */
 static void add_client_moves(struct can_parts *c)
 {
 	struct answer_form *a = &c->form;
@@ -171,7 +171,8 @@ static void add_client_moves(struct can_parts *c)
 
 		if (domains->len)
 			answer_line(a, LABEL_FIRST, "send the clients of {service %u} in %s to another {kind %u}",
-			            service, answer_list(a, domains->at, domains->len, MOST_IN_PART, sb_add_place),
+			            service,
+			            answer_list(a, domains->at, domains->len, MOST_IN_PART, sb_add_place),
 			            a->model->domains[*domains->at].level);
 		vec_free(domains);
 		table_release(&of[service].seen);
