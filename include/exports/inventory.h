@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "base/table.h"
 #include "exports/doubts.h"
+#include "exports/live_outputs.h"
 #include "pods/drain_facts.h"
 #include "exports/stops.h"
 #include "model/model.h"
@@ -74,6 +75,7 @@ struct import_options {
 	size_t nsilent;
 	const char *const *contacts;         /* all servers that the user named for a connection */
 	size_t ncontacts;
+	const struct live_outputs *live;     /* for `can`; otherwise NULL */
 	const struct failed_command *failed; /* each becomes a doubt */
 	size_t nfailed;
 	/* pods without data are used, too, so that no message says that they are skipped */
@@ -90,25 +92,26 @@ enum found_flags {
 	/* its name is a host name: a domain suffix that all hosts share is removed */
 	FOUND_HOSTNAME = 16,
 	FOUND_HAS_REPLICAS = 32, /* has replicas */
-	FOUND_MERGED = 64,    /* final: merged into another machine, or only the host of others */
+	FOUND_MERGED = 64,       /* final: merged into another machine, or only the host of others */
 	/* an export shows that it is what the kind calls a machine: see `unconfirmed_name` */
 	FOUND_CONFIRMED = 128,
 	/* its name is an address; the port is removed if the host has no other member */
 	FOUND_ADDRESS = 256,
-	FOUND_IS_HOST = 512, /* it is a domain of the host level itself, not below one */
+	FOUND_IS_HOST = 512,   /* it is a domain of the host level itself, not below one */
 	FOUND_CAN_HOST = 1024, /* in a list of machines that can run replicas of other systems */
 	FOUND_IN_LOCATED_EXPORT = 2048, /* in an export that has locations */
-	FOUND_UNKNOWN_LEVEL = 4096, /* final: a level of its location is unknown */
-	FOUND_UNASSIGNED = 8192, /* not a machine: it represents all lost ones */
+	FOUND_UNKNOWN_LEVEL = 4096,     /* final: a level of its location is unknown */
+	FOUND_UNASSIGNED = 8192,        /* not a machine: it represents all lost ones */
 	/* another machine has all that exports say about it; set together with FOUND_MERGED */
 	FOUND_FORGOTTEN = 16384,
 	/* only earlier exports have it: see import_options.earlier */
 	FOUND_MISSING = 32768,
-	FOUND_UNCLEAR = 1 << 16, /* an export has no known word for its state */
+	FOUND_UNCLEAR = 1 << 16,     /* an export has no known word for its state */
 	FOUND_PLACEHOLDER = 1 << 17, /* it stands for a member that no export lists */
-	FOUND_POD = 1 << 18, /* final: it is a pod on its host */
+	FOUND_POD = 1 << 18,         /* final: it is a pod on its host */
 	/* it is missing in a list of all that are up, but another process on it is up */
 	FOUND_DISPUTED = 1 << 19,
+	FOUND_NAMELESS = 1 << 20, /* its real name is unknown for now, so it isn't remembered */
 };
 
 struct kind;
@@ -138,6 +141,9 @@ struct found_machine {
 	/* bytes that its disks can hold, and hold; AMOUNT_NONE if unknown */
 	double capacity, used;
 	const char *lag;     /* how far its replica is behind, such as "11 MB"; or NULL */
+	const char *contact; /* where it answered for itself, or where to ask it; or NULL */
+	bool is_unnoticed;   /* it didn't answer, but the cluster still lists it as up */
+	bool is_unasked;     /* it could be asked itself, but only others say that it is up */
 	const char *ambiguous_name; /* final: one of its names that several machines have, or NULL */
 };
 
@@ -205,6 +211,8 @@ struct found_replica {
 	uint16_t rank;           /* sort key of replicas; replicas of equal rank are sorted by name */
 	uint8_t role;            /* enum role */
 	bool lagging : 1;        /* not in sync */
+	bool stalls : 1;         /* and writes would wait for it, even if it votes already */
+	bool has_position : 1;   /* an output shows how far it is */
 	bool usual : 1;          /* a voter, or what its system makes of a replica without a role */
 	bool missing : 1;        /* only earlier exports have it: see import_options.earlier */
 	bool stopped : 1;        /* final: was up, but served nothing */
@@ -262,6 +270,8 @@ struct inventory {
 	})
 	drain_facts;
 	VEC(struct found_doubt) doubts;      /* all that the exports leave unknown */
+	/* final, with `in_memory`: `trusts` of each kind whose positions no output shows */
+	VEC(const char *) trusted;
 	const char *no_requirement;          /* why no service gets a default requirement, or NULL */
 	/* final: all members, as a text for `import_options.earlier`; or NULL */
 	const char *members;
@@ -285,6 +295,8 @@ bool inventory_finish(struct inventory *inv);
 void inventory_report_unknown_states(const struct inventory *inv,
                                      const struct inventory *const *all, size_t n,
                                      struct diag_list *diags);
+/* Returns whether a server has answered as a member, or any machine has its address. */
+bool inventory_knows_server(struct inventory *inv, const char *server);
 /* Removes the doubts about a parameter of a service, because its value is known now. */
 void inventory_settle_value(struct inventory *inv, uint32_t service, const char *key);
 /*

@@ -4,10 +4,11 @@
   *.jsonl           a command and its answer: see command_cases.py
   imports/*.jsonl   exports and what they become: see import_cases.py
   clusters.py       commands that read a cluster with mock tools: see mock_tools.py
-                    budgets.py, failing_commands.py, gate.py and members.py have more of these
+                    budgets.py, failing_commands.py, gate.py, members.py and own_answers.py have more of these
   exercises.py      solutions of the exercises, cheats, and grading a class
   fingerprints.py   the findings in tests/released keep their fingerprints
   options.py        every option of every command has an effect
+  pastes.py         filters in pasted commands, and drafts for outputs that can't be checked
   slides.py         the slides of each lesson, compared with `whatif`
   agreement.py      random failures, about which all views must agree
                     single_failures.py does the same for each single failure, with `worst` and `cuts`
@@ -35,6 +36,8 @@ import gate
 import import_cases
 import members
 import options as option_cases
+import own_answers
+import pastes
 import single_failures
 import slides
 from mock_tools import MockCase
@@ -47,8 +50,8 @@ TALLY = os.path.join(HERE, "../tools/tally")
 def all_cases():
     assert budgets.CASES is members.CASES  # both add to the cases of clusters.py
     cases = members.CASES + failing_commands.CASES + gate.CASES + exercises.CASES + slides.CASES + option_cases.CASES
-    cases += fingerprints.CASES
     cases += agreement.CASES + single_failures.CASES
+    cases += own_answers.CASES + pastes.CASES + fingerprints.CASES
     for pattern, kind in ("*.jsonl", command_cases), ("imports/*.jsonl", import_cases):
         for path in sorted(glob.glob(os.path.join(glob.escape(HERE), pattern))):
             cases += kind.read(path)
@@ -56,7 +59,7 @@ def all_cases():
 
 
 def is_slow(case):
-    return isinstance(case, MockCase) and any(reply.hangs for reply in case.replies)
+    return isinstance(case, MockCase) and any(reply.hangs for reply in case.replies) and "--timeout" not in case.run
 
 
 def play(path, case):
@@ -71,10 +74,10 @@ def play(path, case):
 
 
 def play_all(path, cases):
-    """Yields each case with its result. The slow ones only wait, so they run beside the others."""
-    with ThreadPoolExecutor() as pool:
-        waiting = [(case, pool.submit(play, path, case)) for case in cases if is_slow(case)]
-        yield from ((case, play(path, case)) for case in cases if not is_slow(case))
+    """Yields each case with its result. Those with mock tools mostly wait, so they run beside the others."""
+    with ThreadPoolExecutor(8) as pool:
+        waiting = [(case, pool.submit(play, path, case)) for case in cases if isinstance(case, MockCase)]
+        yield from ((case, play(path, case)) for case in cases if not isinstance(case, MockCase))
         yield from ((case, result.result()) for case, result in waiting)
 
 

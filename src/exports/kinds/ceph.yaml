@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: Ceph
 tools: "ceph crushtool rados"
+filters: "ls-by-* *|pg ls [a-z0-9]*|tree-from *|tree up|tree down|tree in|tree out"
+may_be_partial: "df df-text"
 about: placement groups, pools with their rules, the tree of OSDs, monitors
 system: ceph
 erasure: ceph-ec
@@ -50,6 +52,10 @@ address:
   ceph: "--mon-host=HOST"
 optional:
   monitors.json: "yes"
+options: "-m --mon-host, -f --format"
+cluster_options: "-c --conf --cluster -m --mon-host --id -n --name -k --keyring"
+timeout: 10
+trusts: the monitors have noticed every failed OSD
 how: |
   ceph osd tree -f json > tree.json
   ceph osd dump -f json > dump.json

@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: CockroachDB
 tools: "cockroach"
+filters: "from table *|from index *|for row|where *|limit [0-9]*|node status [0-9]*"
+not_filters: "node status 2>*"
 about: ranges with their localities, and the state of nodes
 system: cockroachdb
 service: ranges
@@ -34,6 +36,9 @@ instead:
 schemes:
   postgres: "--url={url}"
   postgresql: "--url={url}"
+options: "--host --url, --format"
+timeout: 15
+trusts: nodes with a liveness record are up and have caught up
 how: |
   cockroach sql --format=csv -e 'SHOW RANGES FROM DATABASE DB WITH DETAILS' > ranges.csv
   cockroach node status --decommission --format=csv > nodes.csv

@@ -1,6 +1,9 @@
 # docs/dev/importers.md describes the keys.
 title: Elasticsearch
 tools: "_cat/ _cluster/"
+filters: "*_cat/shards/[!?]*|*_list/shards/[!?]*|*_cluster/state/*/[!?]*|*routing_table.indices.[!*]*"
+not_filters: "*/_all|*/_all[?]*|*/[*]|*/[*][?]*"
+may_be_partial: "nodeattrs attribute-lines allocation allocation-lines"
 about: shards from _cluster/state or _cat/shards, attributes of nodes; also OpenSearch
 system: elasticsearch
 service: shards
@@ -39,6 +42,8 @@ refused:
   other-lines: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
   other-lists: "this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'"
 relatives: "opensearch elastic es"
+timeout: 10
+trusts: the master has noticed every failed node
 how: |
   curl -sS 'http://HOST:9200/_cluster/state?local=true&filter_path=master_node,nodes,routing_table,metadata.cluster_coordination' > state.json
   faultline import state.json -o cluster.yaml

@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: GlusterFS
 tools: "gluster"
+filters: "v* info [a-z0-9]*"
+not_filters: "v* info all|v* info 2>*"
 about: the replica sets of volumes with their bricks, and the machines that were down
 system: glusterfs
 states: gluster pool list
@@ -15,6 +17,9 @@ without:
 relatives: "gluster"
 address:
   gluster: "--remote-host=HOST"
+options: "--remote-host"
+timeout: 10
+trusts: connected peers run their bricks, and have nothing to heal
 how: |
   gluster volume info > volumes.txt
   gluster pool list > peers.txt

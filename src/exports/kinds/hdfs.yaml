@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: HDFS
 tools: "hdfs"
+filters: "-live|-dead|-decommissioning"
 about: blocks with their datanodes, and the racks; blocks on the same datanodes are one shard
 system: hdfs
 coded: hdfs-ec
@@ -26,6 +27,9 @@ once:
 address:
   hdfs fsck: "-fs hdfs://HOST:8020"
   hdfs dfsadmin: "-fs hdfs://HOST:8020"
+options: "-fs"
+timeout: 15
+trusts: the namenode has noticed every failed datanode
 how: |
   hdfs fsck / -files -blocks -racks > blocks.txt
   hdfs dfsadmin -report > datanodes.txt

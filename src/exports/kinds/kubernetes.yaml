@@ -2,6 +2,8 @@
 title: Kubernetes
 tools: "kubectl"
 locations: "'kubectl get nodes -o json' has the zones of nodes"
+filters: "-l *|-l?*|--selector*|--field-selector*|get po* [a-z]*"
+may_be_partial: "pods-table nodes-table"
 about: nodes with their zones, and pods; mostly as --topology for what runs in them
 system: load-balancer
 volumes: primary-backup
@@ -35,6 +37,10 @@ address:
 optional:
   statefulsets.json: "yes"
   budgets.json: "yes"
+options: "-s --server, -o --output"
+timeout: 10
+trusts: pods that are Ready are up and have caught up
+cluster_options: "--context --kubeconfig --cluster -s --server --user --token --as --as-group --certificate-authority --client-certificate --client-key --tls-server-name"
 how: |
   kubectl get nodes -o json > nodes.json
   kubectl get pods -A -o json > pods.json

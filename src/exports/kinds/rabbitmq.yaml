@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: RabbitMQ
 tools: "rabbitmqctl rabbitmq-diagnostics rabbitmq-queues"
+filters: "*/api/queues/[!?]*|*/api/queues*[?&]name=[!&]*|--online|--offline|--local"
+not_filters: "*/api/queues/detailed*"
 about: quorum queues and streams with their members, classic queues, and the nodes
 system: rabbitmq-quorum
 classic: primary-backup
@@ -36,6 +38,9 @@ parts:
   list: rabbitmqctl list_vhosts
   read: "rabbitmqctl list_queues -p {} name type leader members online pid"
   options: "-p --vhost"
+options: "--formatter"
+timeout: 10
+trusts: members that are online have caught up
 how: |
   curl -sS -u USER:PASSWORD http://HOST:15672/api/queues > queues.json
   curl -sS -u USER:PASSWORD http://HOST:15672/api/nodes > nodes.json

@@ -10,6 +10,7 @@
 #include "base/messages.h"
 #include "base/text.h"
 #include "exports/inventory/inventory_p.h"
+#include "exports/kinds/redis_check_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/wrapped_lines_p.h"
@@ -143,7 +144,10 @@ static uint32_t machine_of_redis_node(struct reader *r, const struct redis_node 
 
 	if (address.len && *address.at != ':')
 		return machine_at_redis_address(r, address, n->where);
-	return inv_machine(r, n->id, n->where);
+	const uint32_t machine = inv_machine(r, n->id, n->where);
+
+	inv_set_flags(r, machine, FOUND_NAMELESS);
+	return machine;
 }
 
 /* ---- nodes that are down ---- */
@@ -328,6 +332,36 @@ static void read_cluster_nodes(struct reader *r)
 	inv_add_dependency(r, "masters", "down");
 }
 
+static void read_cluster_check(struct reader *r)
+{
+	CLEANUP(vec_release) checked_nodes nodes = {0};
+	struct redis_view view = {.r = r};
+	bool has_nodes = false;
+
+	for (struct slice rest = r->text; take_cluster_check(r, &rest, &nodes); vec_clear(&nodes)) {
+		VEC_EACH(n, &nodes) {
+			table_add(&view.index, slice_hash(n->id), (uint32_t)view.all.len);
+			vec_push(&view.all, (struct redis_node){
+									.id = n->id,
+									.address = n->address,
+									.flags = n->flags,
+									.master = n->master,
+									.slots = n->slots,
+									.nslots = n->nslots,
+									.where = n->where,
+									.machine = NOTHING,
+									.is_connected = true,
+								});
+		}
+		finish_view(&view);
+		has_nodes = true;
+	}
+	if (!has_nodes)
+		report_error(r, slice_before(r->text, "\n"), "%s", kind_subtext(r, "refused", "info"));
+	vec_free(&view.all);
+	inv_add_dependency(r, "masters", "down");
+}
+
 /* ---- rows of Sentinel ---- */
 
 /*
@@ -350,17 +384,38 @@ struct sentinel_row {
 };
 
 enum sentinel_cell {
-	CELL_NAME, CELL_IP, CELL_PORT, CELL_FLAGS, CELL_MASTER_HOST, CELL_MASTER_PORT,
-	CELL_REPLICAS, CELL_PRIORITY, CELL_LINK, SENTINEL_CELLS
+	CELL_NAME,
+	CELL_IP,
+	CELL_PORT,
+	CELL_FLAGS,
+	CELL_MASTER_HOST,
+	CELL_MASTER_PORT,
+	CELL_REPLICAS,
+	CELL_PRIORITY,
+	CELL_LINK,
+	CELL_RUN_ID,
+	CELL_OFFSET,
+	CELL_AGE,
+	SENTINEL_CELLS
 };
 
 static const struct table_form sentinel_table = {
-	.ncells = SENTINEL_CELLS, .columns = {
-		{{"name"}, NULL, CELL_REQUIRED | CELL_FILLED}, {{"ip"}, NULL, CELL_FILLED},
-		{{"port"}, cell_is_number, CELL_FILLED}, {{"flags"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"master-host"}, NULL, 0}, {{"master-port"}, NULL, 0}, {{"num-slaves"}, NULL, 0},
-		{{"slave-priority", "replica-priority"}, NULL, 0}, {{"master-link-status"}, NULL, 0},
-	},
+	.ncells = SENTINEL_CELLS,
+	.columns =
+		{
+			{{"name"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"ip"}, NULL, CELL_FILLED},
+			{{"port"}, cell_is_number, CELL_FILLED},
+			{{"flags"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"master-host"}, NULL, 0},
+			{{"master-port"}, NULL, 0},
+			{{"num-slaves"}, NULL, 0},
+			{{"slave-priority", "replica-priority"}, NULL, 0},
+			{{"master-link-status"}, NULL, 0},
+			{{"runid"}, NULL, 0},
+			{{"slave-repl-offset"}, NULL, 0},
+			{{"info-refresh"}, NULL, 0},
+		},
 };
 
 static struct slice join_address(struct reader *r, struct slice host, struct slice port)
@@ -396,6 +451,18 @@ static void set_sentinel_state(const struct sentinel_row *row, const struct slic
 		inv_lacks_field(r, row->where, slice_of("flags"));
 }
 
+/* A sentinel reads the offset of each replica at another time, and none of the primary. */
+static void report_offset(const struct sentinel_row *row, const struct slice *cells)
+{
+	struct log_position position = read_position(row->r, cells[CELL_OFFSET], (struct slice){0});
+	uint64_t age = 0;
+
+	slice_uint(cells[CELL_AGE], &age);
+	position.time = -(int64_t)MIN(age, UINT32_MAX);
+	inv_report_member(row->r,
+	                  (struct member_report){.machine = row->machine, .position = position});
+}
+
 static void join_sentinel_rows(struct reader *r);
 
 static void add_sentinel_row(struct reader *own, const struct slice *cells, struct slice where)
@@ -426,6 +493,8 @@ static void add_sentinel_row(struct reader *own, const struct slice *cells, stru
 	row->machine = machine_at_redis_address(own, row->address, where);
 	slice_uint(cells[CELL_REPLICAS], &row->replicas);
 	set_sentinel_state(row, cells);
+	inv_add_id(own, row->machine, cells[CELL_RUN_ID]);
+	report_offset(row, cells);
 	redis->last = row;
 }
 
@@ -613,14 +682,22 @@ static void join_sentinel_rows(struct reader *r)
 
 static const struct export_shape redis_shapes[] = {
 	{.name = "nodes", .fits = is_cluster_node_line, .read = read_cluster_nodes},
-	{.name = "info", .marks = {"^cluster_state:", "^>>> Performing Cluster Check",
-	                           "^slots:* slots) ", "* -> * keys | * slots | "}},
+	{.name = "check",
+     .fits = is_checked_node_line,
+     .read = read_cluster_check,
+     .marks = {"^>>> Performing Cluster Check", "^slots:* slots) ", "* -> * keys | * slots | "}},
+	{.name = "info", .marks = {"^cluster_state:"}},
 	{.name = "info", .marks = {"1) \"slots\"", "1# \"slots\"", "^1) 1) (integer) "}},
-	{.name = "sentinel", .form = FORM_JSON, .read = read_sentinel_json,
-	 .marks = {"[].name [].runid [].flags"}},
+	{.name = "sentinel",
+     .form = FORM_JSON,
+     .read = read_sentinel_json,
+     .marks = {"[].name [].runid [].flags"}},
 	/* many replies have an ID in a line of its own; read_sentinel_text() refuses all others */
-	{.name = "sentinel-text", .marks = {"^runid", "\"runid\""}, .fits = is_node_id,
-	 .single_words = true, .read = read_sentinel_text},
+	{.name = "sentinel-text",
+     .marks = {"^runid", "\"runid\""},
+     .fits = is_node_id,
+     .single_words = true,
+     .read = read_sentinel_text},
 	{.name = "replication", .marks = {"^connected_slaves:"}},
 	{.name = NULL},
 };

@@ -1,6 +1,7 @@
 # docs/dev/importers.md describes the keys.
 title: Redis
 tools: "redis-cli valkey-cli"
+filters: "sentinel master *|cluster replicas *|cluster slaves *"
 about: shards of Redis Cluster, and primaries with their replicas from Sentinel; also Valkey and KeyDB
 system: redis-cluster
 sentinel: redis-sentinel
@@ -14,6 +15,7 @@ down: "fail|o_down"
 states: "redis-cli -h HOST CLUSTER NODES; with Sentinel, SENTINEL MASTERS and SENTINEL REPLICAS NAME"
 idle_members: "yes"
 shapes:
+  check: redis-cli --cluster check
   nodes: CLUSTER NODES
   sentinel: SENTINEL MASTERS or REPLICAS
   sentinel-text: SENTINEL MASTERS or REPLICAS
@@ -38,6 +40,39 @@ schemes:
   rediss: "--tls"
   valkey: drop
   valkeys: "--tls"
+options: "-h -u -s, -p -u -s"
+timeout: 5
+ask:
+  redis: |
+    redis-cli -h HOST CLUSTER MYID > id-HOST.txt
+    redis-cli -h HOST INFO replication > info-HOST.txt
+  sentinel: |
+    redis-cli -h HOST INFO > info-HOST.txt
+# SENTINEL FAILOVER alone leaves the old primary writable, and loses those writes (Redis issue 6062).
+handover:
+  sentinel: |
+    {redis-cli -h PRIMARY -e CLIENT PAUSE 30000 WRITE} && sleep 1 &&
+    old=$({redis-cli -h HOST -p 26379 -e SENTINEL GET-MASTER-ADDR-BY-NAME NAME}) &&
+    {redis-cli -h HOST -p 26379 -e SENTINEL FAILOVER NAME} &&
+    for i in $(seq 25); do sleep 1;
+    new=$({redis-cli -h HOST -p 26379 -e SENTINEL GET-MASTER-ADDR-BY-NAME NAME}) &&
+    [ "$new" != "$old" ] && {redis-cli -h PRIMARY -e REPLICAOF} $new && break; done;
+    {redis-cli -h PRIMARY CLIENT UNPAUSE}
+twice: info-HOST.txt
+member:
+  each: "yes"
+  port: 6379
+  name: run_id
+  ready: "role=master|slave master_link_status=up master_sync_in_progress=0"
+  applied: slave_repl_offset master_repl_offset
+log:
+  unit: bytes
+  tolerance: 1048576
+trusts: the replicas have caught up
+verifies:
+  restarted: Cluster and Sentinel
+  members: each named host, with INFO
+  position: the replication offset
 how: |
   redis-cli -h HOST CLUSTER NODES > nodes.txt
   faultline import nodes.txt -o cluster.yaml

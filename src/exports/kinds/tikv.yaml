@@ -1,6 +1,8 @@
 # docs/dev/importers.md describes the keys.
 title: TiKV
 tools: "pd-ctl tiup"
+filters: "region [0-9a-z]*|store [0-9]*|--state*|*/regions/[a-z]*"
+not_filters: "region scan|* 2>*"
 about: stores with their labels, regions with their peers, and the members of PD
 system: tikv
 placement: pd
@@ -33,6 +35,9 @@ refused:
 without:
   config: pd-ctl store
 relatives: "tidb"
+options: "-u --pd"
+timeout: 10
+trusts: PD has noticed every failed store and pending peer
 how: |
   pd-ctl -u http://HOST:2379 store > stores.json
   pd-ctl -u http://HOST:2379 region > regions.json

@@ -16,6 +16,7 @@ class RedisCluster(Members):
     parallel = 6
     export = 'redis'
     example = 'redis-cluster.yaml'
+    asks_members = True
     others = ['SENTINEL']
 
     def __init__(self, placement: Placement) -> None:
@@ -132,6 +133,9 @@ class RedisCluster(Members):
         if self.is_cut(member, master):
             raise OSError(f'the master {master} can\'t be reached')
         return self.ask(master, *words)
+
+    def ballast_key(self, member: str) -> str:
+        return f'ballast{{{self.key[self.shard_of(member)]}}}'      # the part in braces selects the slot
 
     def connect(self, member: str, shard: str) -> tuple[str, str]:
         return member, self.key[shard]

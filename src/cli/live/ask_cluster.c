@@ -1,0 +1,147 @@
+/* ask_cluster - runs the commands that read a cluster for `can`, and answers for their outputs */
+#include "cli/live/ask_cluster_p.h"
+
+#include <string.h>
+
+#include "cli/command_input_p.h"
+#include "cli/live/host_lookups_p.h"
+#include "cli/live/known_members_p.h"
+#include "cli/live/live_cluster_p.h"
+#include "cli/read_files_p.h"
+#include "imports/from_exports.h"
+
+/* Imports the outputs only for their names and positions. The final import reports errors. */
+static void import_sample(const struct options *set, const word_list *paths, struct exports *e)
+{
+	VEC_EACH(path, paths) {
+		struct source file;
+		struct read_error error;
+
+		if (read_input_file(set, *path, &file, &error))
+			exports_read(e, &file, file.name, false);
+	}
+	inventory_finish(&e->inv);
+}
+
+/* Lists the words of the question that are servers in --connect, or their hosts. */
+static void list_asked_hosts(const struct invocation *in, struct connection *c, word_list *ret)
+{
+	struct arena *a = &c->given.arena;
+	CLEANUP(vec_release) word_list servers = {0};
+
+	list_named_servers(c, &servers);
+	ARRAY_EACH(word, in->words, in->nbefore)
+		VEC_EACH(server, &servers)
+			if (!strcmp(*server, *word) || !strcmp(read_address(a, *server).host, *word))
+				vec_push(ret, *word);
+}
+
+static void read_answers(struct live_cluster *live, const struct import_poller *l)
+{
+	struct arena *a = &live->connection->given.arena;
+
+	live->outputs.answers = import_poller_answers(l, a, &live->outputs.nanswers);
+}
+
+/* Imports the first outputs, and again if only a lookup shows whose answers they are. */
+static void take_first_sample(const struct options *set, const word_list *paths, struct exports *e)
+{
+	import_sample(set, paths, e);
+	look_up_unknown_hosts(set->live->connection, &e->inv, &set->live->outputs);
+	if (!set->live->outputs.nlookups)
+		return;
+	exports_end(e);
+	begin_exports(e, set);
+	import_sample(set, paths, e);
+}
+
+static int answer_for_outputs(struct invocation in, struct connection *c, struct import_poller *l)
+{
+	CLEANUP(vec_release) word_list words = {0}, hosts = {0};
+	CLEANUP(exports_end) struct exports first;
+	struct live_cluster live = {
+		.outputs.kind = c->kind,
+		.connection = c,
+		.worked = import_poller_working_variant(l),
+		.has_own_command = !in.set.connect,
+		.outputs.words = in.words + in.nbefore,
+		.outputs.nwords = in.nwords - in.nbefore,
+	};
+
+	in.set.live = &live;
+	import_poller_set_options(l, &in.set);
+	import_poller_add_outputs(l, &words);
+	read_answers(&live, l);
+	begin_exports(&first, &in.set);
+	list_asked_hosts(&in, c, &hosts);
+	if (hosts.len || import_poller_has_positions(l))
+		take_first_sample(&in.set, &words, &first);
+	if (import_poller_has_positions(l)) {
+		import_poller_sample_again(l);
+		read_answers(&live, l);
+		live.outputs.first_sample = &first.inv;
+	}
+	live.outputs.hosts = hosts.at;
+	live.outputs.nhosts = hosts.len;
+	ARRAY_EACH(word, in.words, in.nbefore)
+		vec_push(&words, *word);
+	in.words = words.at;
+	in.nwords = in.nbefore = words.len;
+	return command_input_run(&in);
+}
+
+static int run_commands(const struct invocation *in, struct connection *c, bool is_repeated)
+{
+	struct import_poller *l;
+	int status = import_poller_begin(&l, &(struct import_poller_options){
+											 .runs = c->runs.at,
+											 .nruns = c->runs.len,
+											 .kind = c->kind,
+											 .elsewhere = c->elsewhere,
+											 .partial = in->set.connect != NULL,
+											 .timeout = c->timeout,
+											 .quiet = is_repeated,
+											 .deadline = in->set.waiting ? in->set.waiting->end : 0,
+											 .known = in->set.known,
+										 });
+
+	if (status != EXIT_OK)
+		return status;
+	status = answer_for_outputs(*in, c, l);
+	import_poller_end(l);
+	return status;
+}
+
+static int ask_with_own_command(const struct invocation *in, bool is_repeated)
+{
+	CLEANUP(connection_release) struct connection c = {0};
+	int status = via_read(&c.given.via, in->set.via, &c.given.arena);
+
+	for (size_t i = in->nbefore; i < in->nwords; i++)
+		vec_push(&c.given.words, in->words[i]);
+	if (status == EXIT_OK)
+		status = add_own_command(&c.runs, &c.given.words, in->set.via, &c.given.arena);
+	return status == EXIT_OK ? run_commands(in, &c, is_repeated) : status;
+}
+
+int ask_cluster(const struct invocation *in, bool is_repeated)
+{
+	if (!in->set.connect)
+		return ask_with_own_command(in, is_repeated);
+	CLEANUP(connection_release) struct connection c;
+	struct invocation connected = *in;
+	int status = connection_open(&c, in, true);
+	const char *why;
+
+	if (status != EXIT_OK)
+		return status;
+	if (in->set.dry_run) {
+		print_connection(&c);
+		return EXIT_OK;
+	}
+	connected.set.connection = &c;
+	connected.set.known = known_members_new(&in->set, c.cluster, &why);
+	status = run_commands(&connected, &c, is_repeated);
+	known_members_free(connected.set.known);
+	return status;
+}
