@@ -277,7 +277,12 @@ static void add_accepting_option(struct answer_form *a, const struct drain_loss 
 	CLEANUP(sb_release) struct strbuf time = {0};
 
 	if (loss->harm == HARM_PARTIAL) {
-		answer_detail(a, "--partial accepts that");
+		const struct semantics *sem = shard_semantics(a->model, loss->shard);
+
+		if (local_quorum_level(sem, TARGET_WRITES) || local_quorum_level(sem, TARGET_READS))
+			answer_detail(a, "send its clients elsewhere first, then add --partial");
+		else
+			answer_detail(a, "--partial accepts that");
 	} else if (loss->harm == HARM_PAUSE && loss->longest_pause == DURATION_NONE) {
 		answer_detail(a, "--keep writes accepts that");
 	} else if (loss->harm == HARM_PAUSE) {

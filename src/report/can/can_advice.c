@@ -156,12 +156,16 @@ static void list_stranded_domains(const struct can_parts *c, uint32_t shard, enu
 	}
 }
 
-/* The file doesn't list all clients, so some may be left without their local quorum. */
-static void add_client_moves(struct can_parts *c)
+/*
+ * The file doesn't list all clients, so some may be left without their local quorum. Returns
+ * whether their whole domain is down: then no move of a replica helps them.
+ */
+static bool add_client_moves(struct can_parts *c)
 {
 	struct answer_form *a = &c->form;
 	CLEANUP(free_pointer) struct stranded_clients { struct table seen; place_list domains; } *of =
 		xcalloc(a->model->nservices + 1ul, sizeof(*of));
+	bool is_whole_domain = false;
 
 	VEC_EACH(h, &c->answer->harmed) {
 		struct stranded_clients *own = &of[model_service_of(a->model, h->shard)];
@@ -179,9 +183,12 @@ static void add_client_moves(struct can_parts *c)
 			            service,
 			            answer_list(a, domains->at, domains->len, MOST_IN_PART, sb_add_place),
 			            a->model->domains[*domains->at].level);
+		VEC_EACH(d, domains)
+			is_whole_domain |= state_gone(c->answer->after, *d) != 0;
 		vec_free(domains);
 		table_release(&of[service].seen);
 	}
+	return is_whole_domain;
 }
 
 /* ---- instead ---- */
@@ -227,7 +234,8 @@ void add_can_advice(struct can_parts *c)
 	VEC_EACH(handover, &a->handovers)
 		answer_add_handover(&c->form, handover);
 	add_evacuations(c);
-	add_client_moves(c);
+	const bool only_clients_move = add_client_moves(c) && is_only_harm(a, HARM_PARTIAL);
+
 	if (a->catching_up.len)
 		answer_line(&c->form, LABEL_FIRST, "wait until %s %s caught up",
 		            answer_list(&c->form, a->catching_up.at, a->catching_up.len, MOST_IN_PART,
@@ -235,7 +243,7 @@ void add_can_advice(struct can_parts *c)
 		            a->catching_up.len == 1 ? "has" : "have");
 	else if (a->returns.len)
 		add_return(c, a->returns.at->place);
-	else
+	else if (!only_clients_move)
 		add_moves(c);
 	add_other_followers(c);
 	add_alternatives(c);
