@@ -18,7 +18,7 @@
 
 struct harm { unsigned stop, unread, newest, lost; };
 
-static struct harm harm_of(const struct fixture *f, enum verb verb, place_id p)
+static struct harm harm_of_step(const struct fixture *f, enum verb verb, place_id p)
 {
 	struct state *then = state_clone(f->s);
 	struct action a = {.verb = verb, .place = p, .other = NO_PLACE};
@@ -48,7 +48,7 @@ static void assert_harm_is_true(struct fixture *f, const char *ref)
 	ui_go(f->ui, p);
 	screen(f);
 	told = known_total(f->ui, p, MARK_KILLED);
-	real = harm_of(f, VERB_KILL, p);
+	real = harm_of_step(f, VERB_KILL, p);
 	assert_non_null(told);
 	assert_int_equal(told->count[DAMAGE_NO_WRITES], real.stop);
 	assert_int_equal(count_unreadable(told), real.unread);
@@ -76,7 +76,7 @@ static void predicted_drain__is_what_the_drain_does(void **state)
 
 	press(&f, ":kill c<Enter>");
 	for (place_id p = 1; p < f.m->ndomains + f.m->nshared; p++) {
-		struct harm real = harm_of(&f, VERB_DRAIN, p);
+		struct harm real = harm_of_step(&f, VERB_DRAIN, p);
 		struct forecast_total total;
 
 		total = total_if_marked(f.s, p, MARK_DRAINED);
