@@ -37,6 +37,7 @@ REASON(FEW_DOMAINS_CONFIGURED, "{member}s in {need} domains at level {level} are
 
 REASON(BOTH_UP, "both {member}s are up")
 REASON(ALL_UP, "all {have} {member}s are up")
+REASON(ALL_UP_APART, "all {have} {member}s are up, {others} [is|are] unreachable")
 REASON(SOME_UP, "{have} of {of} {member}s [is|are] up")
 REASON(SOME_REACHABLE, "{have} of {of} {member}s [is|are] up, {others} [is|are] unreachable")
 REASON(UNREACHABLE, "{have} {member}[ is|s are] unreachable")

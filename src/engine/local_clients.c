@@ -92,7 +92,7 @@ uint8_t limits_for_instances(const struct state *s, uint32_t service, const stru
 {
 	const struct service *all = s->model->services;
 
-	if (!(limits & (LIMIT_SOME_WRITES | LIMIT_SOME_READS)) || state_partitioned(s))
+	if (!(limits & (LIMIT_SOME_WRITES | LIMIT_SOME_READS)) || s->segments.n > 1)
 		return limits;
 	for (enum target own = TARGET_WRITES; own <= TARGET_READS; own++) {
 		const enum target needed = need->mode == NEED_DOWN ? TARGET_READS : own;

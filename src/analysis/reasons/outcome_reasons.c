@@ -130,7 +130,7 @@ static void list_replicas_up(struct reason_list *list)
 	                   .of = shard_size(why->model, why->shard), .others = count_cut_off(why)};
 
 	if (r.others)
-		r.kind = REASON_SOME_REACHABLE;
+		r.kind = r.have == r.of ? REASON_ALL_UP_APART : REASON_SOME_REACHABLE;
 	else if (r.have != r.of)
 		r.kind = REASON_SOME_UP;
 	else if (r.of == 1)
