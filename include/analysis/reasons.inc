@@ -37,6 +37,7 @@ REASON(FEW_DOMAINS_CONFIGURED, "{member}s in {need} domains at level {level} are
 
 REASON(BOTH_UP, "both {member}s are up")
 REASON(ALL_UP, "all {have} {member}s are up")
+REASON(ALL_UP_APART, "all {have} {member}s are up, {others} [is|are] unreachable")
 REASON(SOME_UP, "{have} of {of} {member}s [is|are] up")
 REASON(SOME_REACHABLE, "{have} of {of} {member}s [is|are] up, {others} [is|are] unreachable")
 REASON(UNREACHABLE, "{have} {member}[ is|s are] unreachable")
@@ -61,6 +62,7 @@ REASON(NEED_STALE, "{dependency} is serving stale reads")
 REASON(NEED_PARTIAL, "its dependency {service} is only partially {usable}")
 REASON(NEED_SOME_SHARDS, "only {have} of {of} {shards} of its dependency {service} [is|are] {usable}")
 REASON(NEED_PARTLY_READABLE, "only part of its dependency {service} is readable")
+REASON(MORE_NEEDS, "{have} more [dependency is|dependencies are] not fully available")
 REASON(SOME_NEED_PARTIAL, "one of its dependencies is only partially available")
 REASON(SOME_NEED_BLOCKS, "a dependency is blocking {purpose}s")
 REASON(FROZEN_ELECTION, "no new leader can be elected while {dependency} is {not writable}")
@@ -213,6 +215,7 @@ REASON(SAFE, "every acknowledged write is on a surviving replica")
 /* ---- below a table, which has the numbers ---- */
 
 REASON(NEEDS, "it needs {services}")
+REASON(ALSO_WAITS, "it also waits for {services}")
 REASON(NEEDS_BESIDE, "each replica needs {needed} beside it")
 REASON(NEEDS_FOR_FAILOVER, "it can't fail over without {needed}")
 REASON(NEED_ACROSS_PARTITION, "it can't reach {needed} across the partition")
