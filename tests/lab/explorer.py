@@ -64,8 +64,9 @@ class Explorer:
         return '\n'.join(''.join(row).rstrip() for row in rows)
 
     def dead(self) -> set[str]:
-        """The machines that it shows as down, on the map or above the grid of replicas."""
-        return set(re.findall(r'(\S+)(?: +DEAD\b| ✕)', self.screen()))
+        """The names that it marks as down: on the map, or in a heading or a cell of the grid."""
+        screen = self.screen()
+        return {*re.findall(r'(\S+)(?: +DEAD\b| ?✕)', screen), *re.findall(r'  ✕ (\S+)', screen)}
 
     def end(self) -> None:
         self.process.kill()
