@@ -157,7 +157,7 @@ class Trial:
         rng = random.Random(self.seed)
         placement = random_placement(rng)
         program.write(FILE, placement)
-        down = rng.choice([[], [rng.choice(NODES)]])
+        down: list[str] = rng.choice([[], [rng.choice(NODES)]])
         steps = [f"{rng.choice(['kill', 'drain'])} {node}" for node in down]
         after = [f"--after={step}" for step in steps]
         before = ask_whatif(program, steps)
