@@ -134,6 +134,9 @@ SEARCH = "can drain 10.0.0.2 --pause 2m --settled --connect 'elasticsearch 10.0.
 STATE = Reply("curl", "_cluster/state", es_state()), Reply("curl", "pretty", '{\n  "cluster_uuid" : "u"\n}\n')
 case("optional", "nodes are often behind a gateway, so the yes says what it assumes", SEARCH, 0, *STATE, text=("assumes: +the master has noticed",))
 case("optional-silent", "one that was named must still answer", SEARCH, 1, Reply("curl", "10.0.0.3", "", "refused\n", 7), *STATE, text=("already down",))
+case("arbiter", "it can't be asked, and the yes needs its vote", GALERA.run(1, 2) + " --settled", 0,
+     *(reply._replace(out=reply.out.replace("node3", "garb").replace("10.0.0.3:3306", "").replace(",10.0.0.3", "")) for reply in at_rest(GALERA, 1, 2)),
+     text=("assumes: +arbiters are up",))
 case("expelled", "the group no longer lists a member that was named", MYSQL.run() + " --settled", 1, MYSQL.answer(3, 0)._replace(out="", status=1),
      Reply("mysql", "SELECT *", GROUP.rpartition("id-3")[0]), *at_rest(MYSQL), text=("already down: +m3",))
 case("own-command", "it is one view, too", "can drain 10.0.0.2 --settled -- redis-cli CLUSTER NODES", 1, *REDIS.lists,

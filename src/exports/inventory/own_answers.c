@@ -345,10 +345,23 @@ static bool lacks_position(const struct inventory *inv, size_t shard)
 	return false;
 }
 
+static bool has_unasked_arbiter(const struct inventory *inv)
+{
+	VEC_EACH(replica, &inv->replicas) {
+		const struct found_machine *m = &inv->machines.at[replica->machine];
+
+		if (replica->role == ROLE_ARBITER && !m->contact && !starts_down(m))
+			return true;
+	}
+	return false;
+}
+
 void list_trusted_facts(struct inventory *inv)
 {
 	uint32_t done = 0;
 
+	if (inv->options.live && has_unasked_arbiter(inv))
+		vec_push(&inv->trusted, "arbiters are up, as the other members say");
 	gather_replicas(inv);
 	for (size_t g = 0; g < inv->shards.len; g++) {
 		const struct read_output *o = &inv->work->sources.at[inv->shards.at[g].source];
