@@ -63,15 +63,11 @@ void sb_flush(struct strbuf *sb, FILE *out, size_t least);
  *
  * 	answer_cell(a, tone, "%s", TEXT(&a->arena, sb_add_data, line->now));
  */
-#define TEXT(arena, add, ...) TEXT_IN(TEXT_BUFFER(__COUNTER__), arena, add, __VA_ARGS__)
-/* Each use has a buffer with its own name, so that uses can be nested. */
-#define TEXT_BUFFER(number) TEXT_BUFFER_NAME(number)
-#define TEXT_BUFFER_NAME(number) text_##number##_
-#define TEXT_IN(buffer, arena, add, ...) \
+#define TEXT(arena, add, ...) \
 	__extension__({ \
-		struct strbuf buffer = {0}; \
-		add(&buffer, __VA_ARGS__); \
-		sb_to_arena(&buffer, (arena)); \
+		struct strbuf text_buffer_ = {0}; \
+		add(&text_buffer_, __VA_ARGS__); \
+		sb_to_arena(&text_buffer_, (arena)); \
 	})
 
 #endif

@@ -145,7 +145,9 @@ static void text_of_one_call__can_be_nested_or_empty(void **state)
 	CLEANUP(arena_release) struct arena a = {0};
 
 	(void)state;
-	assert_string_equal(TEXT(&a, sb_addf, "<%s>", TEXT(&a, sb_repeat, "ab", MIN(2, 3))), "<abab>");
+	const char *inner = TEXT(&a, sb_repeat, "ab", MIN(2, 3));
+
+	assert_string_equal(TEXT(&a, sb_addf, "<%s>", inner), "<abab>");
 	assert_string_equal(TEXT(&a, sb_repeat, "ab", MAX(-1, 0)), "");
 }
 
