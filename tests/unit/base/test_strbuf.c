@@ -140,7 +140,7 @@ static void vector__grows_trims_and_frees(void **state)
 	assert_int_equal(v.len, 0);
 }
 
-static void text_of_one_call__can_be_nested_or_empty(void **state)
+static void text_of_one_call__is_kept_and_can_be_empty(void **state)
 {
 	CLEANUP(arena_release) struct arena a = {0};
 
@@ -159,7 +159,7 @@ int main(void)
 		cmocka_unit_test(long_text__grows_by_one_as_by_many),
 		cmocka_unit_test(cleared_buffer__can_be_used_again),
 		cmocka_unit_test(text_in_an_arena__outlives_its_buffer),
-		cmocka_unit_test(text_of_one_call__can_be_nested_or_empty),
+		cmocka_unit_test(text_of_one_call__is_kept_and_can_be_empty),
 		cmocka_unit_test(arena__hands_out_zeroed_aligned_memory_apart),
 		cmocka_unit_test(arena__counts_what_it_handed_out),
 		cmocka_unit_test(vector__grows_trims_and_frees),
