@@ -56,6 +56,8 @@ struct recovery_step {
 	VEC(transition_id) situations; /* of its shards before the plan */
 	place_list places; /* the survivors or the new members; empty if shards differ in them */
 	const char *how;   /* the product's procedure, with commands in backticks; or NULL */
+	const char *manual;     /* the vendor's procedure and page, or NULL */
+	bool may_be_impossible; /* it forces a quorum, and the product isn't known to allow that */
 	bool has_choice;   /* several survivors have data */
 	bool ends_outage;  /* otherwise, a further step does */
 	struct recovery_loss loss;

@@ -16,9 +16,16 @@ enum procedure {
 	PROCEDURES
 };
 
+/* Whether the survivors can continue without their majority. */
+enum forcing {
+	FORCING_UNKNOWN,
+	FORCING_POSSIBLE, /* with PROCEDURE_FORCE, or as the manual says */
+	FORCING_NEVER,
+};
+
 struct procedures {
 	const char *of[PROCEDURES]; /* each can be NULL */
-	bool never_forces;          /* there is no supported way without the majority */
+	enum forcing forcing;
 	/* Only in a system, which can stand for several products: */
 	const char *const *names;      /* of `system` that they are for, ending with NULL; or NULL */
 	const struct procedures *next; /* for other names */

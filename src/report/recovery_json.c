@@ -38,7 +38,7 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 	if (step->remedy == REMEDY_PROMOTE || step->remedy == REMEDY_FORCE)
 		json_add(j, "freshest: ?%s, rejoin: ?%s", stated[PROCEDURE_FRESHEST],
 		         stated[PROCEDURE_REJOIN]);
-	json_add(j, "source: ?%s}", step->how ? stated[PROCEDURE_SOURCE] : NULL);
+	json_add(j, "source: ?%s}", step->manual);
 }
 
 static void json_fate(struct json *j, uint32_t service, const struct service_fate *own)

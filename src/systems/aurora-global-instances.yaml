@@ -33,9 +33,7 @@ recovery:
   - for: [neptune, docdb]
     force: never
   - source: "Amazon RDS API Reference, FailoverGlobalCluster"
-    promote: "`aws rds failover-global-cluster --region NEW-REGION --global-cluster-identifier GLOBAL --target-db-cluster-identifier ARN --allow-data-loss`"
     force: never
-    rejoin: "keep clients away from the old region until it is a secondary"
 offers:
   source: "Amazon Aurora User Guide, High availability for Amazon Aurora"
   move: add a reader there, fail over if needed, then delete the old one

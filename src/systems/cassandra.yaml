@@ -102,9 +102,7 @@ detect: 2s                        # the driver's request timeout, after which it
 repair: none
 recovery:
   source: "Cassandra documentation, Adding, replacing, moving and removing nodes"
-  force: "no command shrinks a quorum, so let clients use ONE until each dead node is replaced by one that starts with: `-Dcassandra.replace_address_first_boot=DEAD-IP`; then run a repair"
-  freshest: "no survivor has to be chosen, because a repair merges their data"
-  rejoin: "wipe the old members before they start, and add them as new ones"
+  force: manual
 offers:
   source: "apache/cassandra topo_changes.adoc, dynamo.adoc, cassandra.yaml and DatabaseDescriptor.java; DataStax, Modifying the replication factor"
   move: add a node there, then nodetool decommission the old one

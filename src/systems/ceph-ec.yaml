@@ -87,7 +87,6 @@ repair:
   speed: 75MB/s                   # one backfill at a time, with half of a hard disk
 recovery:
   source: "Ceph documentation, Pools"
-  lower: "with the k of its profile: `ceph osd pool set POOL min_size K`"
 offers:
   source: "ceph/ceph doc/rados/operations/erasure-code.rst (the profile of a pool is fixed)"
   move: change the CRUSH map or rule; Ceph moves the data

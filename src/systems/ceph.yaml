@@ -87,7 +87,6 @@ repair:
   speed: 75MB/s                   # one backfill at a time, with half of a hard disk
 recovery:
   source: "Ceph documentation, Pools"
-  lower: "`ceph osd pool set POOL min_size 1`"
 offers:
   source: "ceph/ceph doc/rados/operations/pools.rst and stretch-mode.rst (CRUSH rules)"
   move: change the CRUSH map or rule; Ceph moves the data

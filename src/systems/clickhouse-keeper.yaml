@@ -33,8 +33,7 @@ elect: 1s
 repair: none
 recovery:
   source: "ClickHouse documentation, Keeper, Recovering after losing quorum"
-  force: "configure the new members everywhere, restart the freshest survivor with --force-recovery, then start the others one by one"
-  rejoin: "wipe the old members before they start, and add them as new ones"
+  force: manual
 offers:
   source: "ClickHouse documentation, ClickHouse Keeper; ClickHouse/ClickHouse tests/integration/test_keeper_nodes_move"
   move: start a server there, and change raft_configuration on the others

@@ -16,10 +16,7 @@ assumes:
 recovery:
   - for: [kubernetes-control-plane, k8s-control-plane]
     source: "etcd documentation 3.6, Disaster recovery"
-    force: "stop etcd, and restore its database (3.4: with etcdctl): `etcdutl snapshot restore DATA/member/snap/db --skip-hash-check --data-dir NEW --name NAME --initial-cluster NAME=URL --initial-advertise-peer-urls URL`; for Kubernetes, add: `--bump-revision 1000000000 --mark-compacted`; start etcd on NEW"
-    restore: "`etcdutl snapshot restore SNAPSHOT --data-dir NEW --name NAME --initial-cluster NAME=URL --initial-advertise-peer-urls URL`"
-    freshest: "the freshest has the highest raft index: `etcdctl --endpoints HOST:2379 endpoint status -w table`"
-    rejoin: "wipe the old members before they start, and add them as new ones"
+    force: manual
 offers:
   source: "a pattern, not a product"
   move: join a new server, then remove the old one

@@ -33,7 +33,6 @@ failover: none
 detect: 7s                        # token 3 s, then consensus 3.6 s
 cold_start: 20s                   # dc-deadtime: how long nodes that start look for a controller
 restart: $wait_for_all
-start_command: pcs quorum unblock
 elect: $start
 resume: $start
 handover: announced               # the service stops on one node before it starts on another

@@ -53,16 +53,11 @@ detect: 60s             # wal_sender_timeout
 operator: 30m           # time until an operator decides: set your own
 resume: 5s              # wal_retrieve_retry_interval: until a standby connects again
 promote: 10s            # assumed
-start_command: pg_ctl promote
 handover_command: stop writes, promote a synchronous standby, and let the old primary follow it
 move_command: none
 repair: none
 recovery:
   source: "PostgreSQL documentation: pg_ctl, pg_rewind, Log-Shipping Standby Servers"
-  promote: "`pg_ctl promote -D DATA`"
-  freshest: "the freshest has the highest position: `psql -c 'SELECT pg_last_wal_receive_lsn()'`"
-  rejoin: "make the old primary a standby with pg_rewind before it starts"
-  lower: "reduce or empty synchronous_standby_names, and reload the configuration"
 offers:
   source: "PostgreSQL documentation, synchronous_standby_names; pg_basebackup --help; patroni/patroni docs/dynamic_configuration.rst"
   move: set up a standby there, then retire the old server

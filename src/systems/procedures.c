@@ -3,6 +3,14 @@
 
 #include "systems/values_p.h"
 
+static void read_force(struct product_reader *r, const struct yaml_node *value,
+                       struct procedures *ret)
+{
+	ret->forcing = yaml_is(value, "never") ? FORCING_NEVER : FORCING_POSSIBLE;
+	if (ret->forcing == FORCING_POSSIBLE && !yaml_is(value, "manual"))
+		ret->of[PROCEDURE_FORCE] = product_text(r, value);
+}
+
 static void read_procedure(struct product_reader *r, const struct yaml_node *key,
                            struct procedures *ret)
 {
@@ -23,8 +31,8 @@ static void read_procedure(struct product_reader *r, const struct yaml_node *key
 
 	if (which == FOR)
 		ret->names = product_texts(r, key->value).at;
-	else if (which == PROCEDURE_FORCE && yaml_is(key->value, "never"))
-		ret->never_forces = true;
+	else if (which == PROCEDURE_FORCE)
+		read_force(r, key->value, ret);
 	else if (which >= 0)
 		ret->of[which] = product_text(r, key->value);
 }

@@ -24,8 +24,7 @@ write: majority
 read: majority
 recovery:
   source: "Proxmox VE Administration Guide, Cluster Manager"
-  force: "`pvecm expected 1`; then for each lost node: `pvecm delnode NODE`"
-  rejoin: "never start a removed node in the cluster network with its old configuration"
+  force: manual
 offers:
   source: "Proxmox VE Administration Guide, Cluster Manager and datacenter.cfg; pvecm(1)"
   move: pvecm add on the new host, then pvecm delnode for the old one

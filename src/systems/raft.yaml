@@ -15,5 +15,4 @@ repair: none
 recovery:
   - for: [ceph-mon, ceph-mons, ceph-monitor, ceph-monitors]
     source: "Ceph documentation, Removing Monitors from an Unhealthy Cluster"
-    force: "stop all monitors, and on a survivor: `ceph-mon -i ID --extract-monmap MAP`; for each lost one: `monmaptool MAP --rm LOST-ID`; on each survivor, before it starts: `ceph-mon -i ID --inject-monmap MAP`"
-    rejoin: "wipe the old members before they start, and add them as new ones"
+    force: manual

@@ -19,8 +19,7 @@ detect: 15s                       # cluster-node-timeout
 repair: none
 recovery:
   source: "Redis documentation, CLUSTER FAILOVER"
-  force: "on one replica of each failed master: `redis-cli -h HOST CLUSTER FAILOVER TAKEOVER`"
-  rejoin: "keep clients away from the old primary until it is a replica"
+  force: manual
 offers:
   source: "redis/redis-doc docs/management/scaling.md"
   move: run CLUSTER FAILOVER on a replica there

@@ -35,9 +35,7 @@ leader: none
 repair: none
 recovery:
   source: "Redis documentation: REPLICAOF, Reconfiguring Sentinel at Runtime"
-  force: "if the primary is down, on the replica with the highest slave_repl_offset: `redis-cli -h HOST REPLICAOF NO ONE`; then on each sentinel: `redis-cli -h HOST -p 26379 SENTINEL REMOVE NAME`; and: `redis-cli -h HOST -p 26379 SENTINEL MONITOR NAME PRIMARY 6379 QUORUM`; set its options again, and point other replicas to the primary"
-  rejoin: "before they start, make the old primary a replica, and point the old sentinels to the new one"
-  tested: "force"
+  force: manual
 offers:
   source: "Redis documentation, High availability with Redis Sentinel"
   move: start a sentinel there, stop the old one, then SENTINEL RESET

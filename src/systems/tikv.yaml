@@ -67,10 +67,7 @@ repair:
   speed: 67MB/s                   # store limit: 15 regions of 256 MiB a minute; older releases have 96 MiB
 recovery:
   source: "TiDB documentation, Online Unsafe Recovery"
-  force: "`pd-ctl -u PD unsafe remove-failed-stores STORE-ID,STORE-ID`; then check each affected table: `ADMIN CHECK TABLE NAME`"
-  promote: "`pd-ctl -u PD unsafe remove-failed-stores STORE-ID,STORE-ID`; then check each affected table: `ADMIN CHECK TABLE NAME`"
-  freshest: "no survivor has to be chosen, because PD does that for each region"
-  rejoin: "wipe the old members before they start, and add them as new ones"
+  force: manual
 offers:
   source: "TiDB documentation, tiup cluster scale-out and scale-in, and max-replicas"
   move: tiup cluster scale-out, then scale-in

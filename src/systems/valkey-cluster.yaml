@@ -46,4 +46,3 @@ assumes:
     effect: the pause is longer or shorter
     source: "valkey-io/valkey src/config.c (15000)"
 handover_command: valkey-cli -h REPLICA CLUSTER FAILOVER
-start_command: valkey-cli -h REPLICA CLUSTER FAILOVER TAKEOVER

@@ -46,7 +46,7 @@ static const char *freshest_of(const struct recovery_step *step)
 {
 	const char *own = stated(step, PROCEDURE_FRESHEST);
 
-	if (step->remedy == REMEDY_START && step->how && step->has_choice &&
+	if (step->remedy == REMEDY_START && (step->how || step->manual) && step->has_choice &&
 	    !step->advice.model->services[step->service].sem.returns_without)
 		return "start with the member that has the latest writes";
 	if (!continues_with_survivors(step))
@@ -58,7 +58,7 @@ static const char *freshest_of(const struct recovery_step *step)
 
 static const char *how_of(const struct recovery_step *step)
 {
-	if (step->how || step->remedy != REMEDY_FORCE)
+	if (!step->may_be_impossible)
 		return step->how;
 	return "no procedure is known: check that the product's manual has one";
 }
@@ -78,7 +78,7 @@ static const char *rejoin_of(const struct recovery_step *step)
 
 static const char *source_of(const struct recovery_step *step)
 {
-	return step->how && step->remedy != REMEDY_START ? stated(step, PROCEDURE_SOURCE) : NULL;
+	return step->manual;
 }
 
 /* Adds a line for each command in backticks, with the words that lead up to it. */

@@ -144,7 +144,7 @@ static void add_plan_steps(struct answer_form *a, const struct outcome_table *t,
 			continue;
 		answer_line(a, LABEL_WAY_OUT, "%s%s%s%s", name_connective(a, step, is_first),
 		            TEXT(&a->arena, sb_add_remedy, step, NULL),
-		            step->remedy == REMEDY_FORCE && !step->how ? ", if possible" : "",
+		            step->may_be_impossible ? ", if possible" : "",
 		            name_costs(a, &step->advice, step->is_time_assumed ? 0 : step->takes));
 		if (step->remedy == REMEDY_START && step->how && !strchr(step->how, '`'))
 			answer_command(a, "{text %s}", step->how);

@@ -235,7 +235,7 @@
       db: {system: ceph, replicas: [a1, a2, b1]}
   run: [revive, FILE, --after, kill a]
   exit: 0
-  text: [lower the quorum of db +nothing, min_size 1, raise the quorum again]
+  text: [lower the quorum of db +nothing, Ceph documentation, raise the quorum again]
 
 - name: recovery-minority-consul
   why: In the lab, a survivor that lagged lost all that it had missed.
@@ -302,9 +302,6 @@
     - wait for this
     - fence a,
     - keep a copy
-    - endpoint status
-    - snapshot restore
-    - wipe the old members
     - Disaster recovery
 
 - name: recovery-order
@@ -431,7 +428,7 @@
       db: {system: elasticsearch, replicas: [a1, a2, b1]}
   run: [revive, FILE, --after, kill a]
   exit: 0
-  text: [unsafe-bootstrap]
+  text: [DetachCluster]
 
 - name: recovery-procedure-by-name
   why: One system stands for several products.
@@ -443,7 +440,7 @@
       db: {system: mysql-replication, replicas: [a1, b1]}
   run: [revive, FILE, --after, kill a]
   exit: 0
-  text: [STOP REPLICA]
+  text: [MySQL manual]
   not_text: [pg_ctl]
 
 - name: recovery-own-procedure

@@ -54,7 +54,7 @@ static void add_notes(struct arena *arena, struct recovery_step *step)
 		vec_push(&notes,
 		         (struct advice_note){NOTE_IF, TEXT(arena, sb_add_phrase, m,
 		                                            "{service %u} runs again", step->after)});
-	if (step->remedy == REMEDY_FORCE && !step->how)
+	if (step->may_be_impossible)
 		vec_push(&notes, (struct advice_note){NOTE_IF, "the product allows it"});
 	if (needs_fencing(step->remedy))
 		vec_push(&notes, (struct advice_note){NOTE_IF, "the failed members stay off"});

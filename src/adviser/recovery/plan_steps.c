@@ -1,6 +1,8 @@
 /* plan_steps - turns the remedies of a service's shards into steps with actions */
 #include "adviser/recovery/recovery_p.h"
 
+#include "model/procedures.h"
+
 enum { MOST_NAMED_SHARDS = 2000 }; /* in one step, which compares each with all actions */
 
 size_t add_plan_step(struct planner *x, uint32_t service, enum remedy remedy)
@@ -139,6 +141,10 @@ static void add_remedy_step(struct planner *x, const struct stopped_group *first
 
 	step->places = homes;
 	step->how = p->how;
+	step->manual = p->manual;
+	step->may_be_impossible = p->remedy == REMEDY_FORCE &&
+	                          procedures_of(&x->m->services[first->service])->forcing ==
+	                              FORCING_UNKNOWN;
 	ARRAY_EACH(group, own->groups, own->ngroups) {
 		if (!is_same_remedy(&group->next, p))
 			continue;

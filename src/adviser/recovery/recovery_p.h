@@ -40,7 +40,7 @@ void new_homes_release(struct new_homes *homes);
 struct prescription {
 	enum remedy remedy;
 	enum fate obstacle; /* for REMEDY_NONE */
-	const char *how;
+	const char *how, *manual;
 	bool reacts_to_accept; /* even if that isn't its remedy */
 	bool has_choice;
 	struct outcome accepted; /* after an accept */

@@ -134,6 +134,16 @@ static const char *procedure_for(const struct remnant *left, enum remedy remedy)
 	}
 }
 
+static const char *manual_for(const struct remnant *left, enum remedy remedy)
+{
+	const bool is_covered = remedy == REMEDY_LOWER || remedy == REMEDY_PROMOTE ||
+	                        remedy == REMEDY_FORCE ||
+	                        (remedy == REMEDY_START && left->why->waiting) ||
+	                        procedure_for(left, remedy);
+
+	return is_covered ? procedures_of(left->sv)->of[PROCEDURE_SOURCE] : NULL;
+}
+
 /* ---- what a careful operator doesn't do ---- */
 
 /*
@@ -144,9 +154,9 @@ static enum fate objection_to_force(const struct remnant *left)
 {
 	const struct procedures *known = procedures_of(left->sv);
 
-	if (known->of[PROCEDURE_FORCE])
+	if (known->forcing == FORCING_POSSIBLE)
 		return FATE_RECOVERS;
-	if (known->never_forces || (left->sv->regional && writes_need_majority(left->sem)))
+	if (known->forcing == FORCING_NEVER || (left->sv->regional && writes_need_majority(left->sem)))
 		return FATE_UNSUPPORTED;
 	return left->sem->has_leader || !left->sem->min_fragments ? FATE_RECOVERS : FATE_NO_WAY;
 }
@@ -261,6 +271,7 @@ static enum fate fate_without_remedy(const struct remnant *left)
 static void add_details(const struct remnant *left, struct prescription *p)
 {
 	p->how = procedure_for(left, p->remedy);
+	p->manual = manual_for(left, p->remedy);
 	p->has_choice = left->copies > 1 && left->sem->min_fragments;
 	if (p->remedy == REMEDY_DEPLOY || p->remedy == REMEDY_ADD) {
 		p->nnew = left->sem->has_fallback ? 1 : count_missing_instances(left);

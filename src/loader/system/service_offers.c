@@ -125,7 +125,7 @@ const struct procedures *keep_procedures(const struct system_use *u,
 		stated = stated->next;
 	if (!stated)
 		return NULL;
-	struct procedures own = {.never_forces = stated->never_forces};
+	struct procedures own = {.forcing = stated->forcing};
 	for (enum procedure p = 0; p < PROCEDURES; p++)
 		own.of[p] = kept(u, stated->of[p]);
 	return arena_copy(&u->l->builder.model->arena, &own, sizeof(own));
