@@ -1,0 +1,131 @@
+# The parts of `make test`, each of which also runs alone, and the other tools for developers.
+
+FUZZ_SECONDS ?= 20
+DOCUMENTS := README.md $(wildcard docs/*.md docs/*/*.md) topologies/README.md
+MANUALS := $(wildcard docs/man/*.[1-9])
+
+OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),-Otarget)
+
+# The parts of `make check`, the longest first
+CHECKS := answers units cases knowledge $(if $(filter asan,$(MODE)),,judged) readme completion room $(if $(filter release,$(MODE)),schema packaging screens) \
+	replay names $(if $(filter asan,$(MODE)),,layers)
+TALLY := sh tests/tools/tally
+
+.PHONY: build-and-check page-test play-test unit units cases answers knowledge readme judged room
+.PHONY: completion schema packaging screens replay names layers asan cov lint format accept fuzz bench screenshots
+build-and-check:
+	+@$(call build,all test-programs)
+	@$(MAKE) --no-print-directory --keep-going $(PARALLEL) $(if $(PARALLEL),$(OUTPUT_SYNC)) $(CHECKS)
+
+# Recipes that begin with $(LIVE) show their progress with -Otarget, too. They do nothing in a dry run.
+# The letters of flags are one word, which make 3.81 puts after the long options.
+DRY_RUN = $(findstring n,$(filter-out --% -I% -O%,$(filter -%,$(MFLAGS))))
+LIVE = +@$(if $(DRY_RUN),exit;)
+RUN_UNITS = FAULTLINE=$(abspath $(PROGRAM)) sh tests/tools/run-units
+# $(call needs,COMMAND,TEST,REASON) ends a recipe line, and reports the test as skipped, if the command fails.
+needs = { $(1); } >/dev/null 2>&1 || exec $(TALLY) skipped '$(2)' '$(3)';
+needs_python = $(call needs,command -v python3,$(1),python3 is missing)
+# A Python that the user has installed may lack the system's modules.
+YAML_PYTHON = $(shell python3 -c 'import yaml' 2>/dev/null && echo python3 || echo /usr/bin/python3)
+needs_yaml = $(call needs,$(YAML_PYTHON) -c 'import yaml',$(1),python3 or its module yaml is missing)
+needs_linux = $(call needs,[ -z '$(MACOS)' ],$(1),it needs Linux)
+ifneq ($(MACOS),)
+setup test check unit accept page-test $(CHECKS): export PATH := $(TEST_PATH)$(PATH)
+endif
+
+CHOSEN = $(call units_named,$(TEST))
+unit: $(CHOSEN) $(PROGRAM) ## build and run one file of unit tests, such as TEST=test_state or TEST=ui/test_actions
+	$(if $(CHOSEN),,$(error set TEST to a file in tests/unit or tests/term, without .c: TEST=test_state))
+	$(LIVE) $(RUN_UNITS) $(CHOSEN)
+units: $(UNIT_PROGRAMS) $(PROGRAM)
+	@for unit in $(LINUX_UNITS:$(B)/tests/%=%); do $(TALLY) skipped $$unit 'it needs Linux'; done
+	$(LIVE) $(RUN_UNITS) $(UNIT_RUNS)
+cases: $(PROGRAM)
+	@$(call needs_python,columns) $(TALLY) run columns python3 -B -m doctest tests/tools/same_facts.py
+	$(LIVE) NOTUI=$(NOTUI) bash tests/tools/run-cases $(PROGRAM)
+answers: $(PROGRAM)
+	$(LIVE) $(call needs_yaml,answers) $(YAML_PYTHON) tests/answers/run.py $(PROGRAM)
+knowledge: $(PROGRAM)
+	$(LIVE) $(call needs_yaml,knowledge) $(YAML_PYTHON) tests/knowledge/run.py $(PROGRAM)
+readme: $(PROGRAM)
+	@$(call needs,[ -z '$(NOTUI)' ],transcripts,this build has no explorer) \
+		$(TALLY) run transcripts bash tests/tools/run-readme $(PROGRAM) $(DOCUMENTS)
+	@sh tests/tools/check-links --self-test
+	@$(TALLY) run links sh tests/tools/check-links $(DOCUMENTS)
+	@$(TALLY) run generate-docs sh tests/tools/check-manual --self-test
+	@$(TALLY) run manual sh tests/tools/check-manual $(PROGRAM) $(DOCUMENTS) $(MANUALS)
+judged: $(PROGRAM)
+	@$(call needs,/usr/bin/python3 -c 'import yaml',judged,/usr/bin/python3 or its module yaml is missing) \
+		$(TALLY) run lab-player tests/lab/test_play.py -q && $(TALLY) run judged tests/lab/rejudge.py $(PROGRAM) \
+		&& $(TALLY) run judged-kubernetes tests/lab/kubernetes/rejudge.py $(PROGRAM)
+room: $(PROGRAM)
+	@$(call needs_python,room) $(TALLY) run room tests/tools/check_room.py $(PROGRAM)
+completion: $(PROGRAM)
+	@$(TALLY) run completion bash tests/tools/check-completion $(PROGRAM)
+schema: $(PROGRAM)
+	@$(call needs_python,schema) $(TALLY) run schema sh tests/tools/check-schema $(PROGRAM)
+packaging: $(PROGRAM)
+	$(LIVE) $(call needs_linux,packaging) \
+		B=$(B) NOTUI=$(NOTUI) PLAY='$(PLAY)' $(TALLY) run packaging bash tests/tools/check-packaging $(PROGRAM)
+page-test: screens $(B)/tests/unit/cli/test_share ## compare pages of `faultline share` with the terminal, ROUNDS=1 times each
+	@$(RUN_UNITS) $(B)/tests/unit/cli/test_share
+screens: $(PROGRAM)
+	@$(call needs,[ -n '$(PAGE)' ],page-test,this build has no page: run make page) \
+		$(call needs,command -v node,page-test,node is missing) \
+		$(TALLY) run page-test node tests/web/screens.js $(PROGRAM) $(ROUNDS)
+play-test: $(PROGRAM) build/page/play.sum ## compare the playground with the program
+	@node tests/web/play.js $(PROGRAM) build/play.html
+replay: $(FUZZERS)
+	@status=0; for f in $(FUZZERS); do \
+		$(TALLY) run $${f##*/} $$f $$(sh tests/tools/corpus $${f##*/fuzz_}) || status=1; done; exit $$status
+names:
+	@$(TALLY) --self-test
+	@sh tests/tools/check-names --self-test
+	@$(TALLY) run names sh tests/tools/check-names
+layers: $(LIB) ## check dependencies between layers and files, and the code style
+	@sh tests/tools/check-dialect --self-test
+	@$(TALLY) run dialect sh tests/tools/check-dialect
+	@sh tests/tools/check-layers --self-test
+	@$(TALLY) run layers sh tests/tools/check-layers
+	@$(call needs_linux,circles) $(TALLY) run circles sh tests/tools/check-layers --circles $(B)/src
+
+# Fewer random cases are enough to find memory errors. The complete comparisons with the twin and
+# with the lab's recordings run without sanitizers.
+asan: ## run all tests under the address and undefined behavior sanitizers
+	@ASAN_OPTIONS=exitcode=99:$$ASAN_OPTIONS FAULTLINE_CASES=$${FAULTLINE_CASES:-5%} FAULTLINE_SAMPLE=$${FAULTLINE_SAMPLE:-5%} \
+		$(MAKE) --no-print-directory MODE=asan check
+cov: ## run all tests and print the lines covered
+	@rm -rf build/cov
+	@FAULTLINE_CASES=$${FAULTLINE_CASES:-100%} $(MAKE) --no-print-directory MODE=cov check
+	@sh tests/tools/coverage build/cov
+lint: ## check code, scripts and manuals with the linters that are installed
+	@sh tests/tools/lint $(CPPFLAGS_ALL)
+format: ## format the C lines that differ from SINCE=HEAD, with clang-format
+	@sh .ci/setup format
+	@sh tests/tools/format $(or $(SINCE),HEAD)
+compile_commands.json: FORCE ## write the compilation database for editors and clang-tidy
+	@$(MAKE) --no-print-directory -n -B V=1 objects $(TEST_OBJECTS) $(addsuffix .o,$(UNITS) $(FUZZERS) $(BENCHES)) \
+		build/page/play.wasm | sh tests/tools/compile-commands >$@.new
+	@mv $@.new $@
+accept: $(PROGRAM) $(UNIT_PROGRAMS) ## update the expected outputs; review the diff afterwards
+	@bash tests/tools/run-cases --accept $(PROGRAM)
+	@bash tests/tools/run-readme $(PROGRAM) --accept $(DOCUMENTS)
+	@sh tests/tools/check-manual $(PROGRAM) --accept $(DOCUMENTS) $(MANUALS)
+	@ACCEPT=1 $(RUN_UNITS) $(UNIT_RUNS)
+fuzz: ## run each fuzzer with clang's libFuzzer for FUZZ_SECONDS=20
+	@$(MAKE) --no-print-directory CC=clang MODE=fuzz fuzzers
+	@sh tests/tools/run-fuzzers $(FUZZ_SECONDS) build/fuzz
+bench: $(BENCHES) $(PROGRAM) ## measure time and memory with a million shards, and their growth with other input
+	@if command -v python3 >/dev/null; then \
+		tests/bench/measure-estates.py $(PROGRAM) tests/answers/companies/*.yaml; fi
+	@$(B)/tests/bench/make_million > $(B)/million.yaml
+	@$(B)/tests/bench/bench $(B)/million.yaml $(PROGRAM)
+	@$(B)/tests/bench/bench_commands $(B)/million.yaml $(PROGRAM)
+	@if command -v python3 >/dev/null; then \
+		tests/bench/measure-growth.py $(PROGRAM) $(B)/tests/bench/parse_time $(B)/million.yaml; fi
+	@if command -v python3 >/dev/null; then tests/bench/measure-keys.py $(PROGRAM) $(B)/million.yaml; fi
+	@$(B)/tests/bench/make_million --groups 6000 --services 2000 > $(B)/services.yaml
+	@if command -v python3 >/dev/null; then echo 'With 2,000 services:'; \
+		tests/bench/measure-keys.py --grid $(PROGRAM) $(B)/services.yaml; fi
+screenshots: $(PROGRAM) ## create the images in screenshots/
+	@sh tests/tools/screenshots $<
