@@ -20,7 +20,8 @@ enum remedy {
 	REMEDY_PROMOTE,
 	REMEDY_FORCE, /* the survivors continue without their quorum */
 	REMEDY_RESTORE,
-	REMEDY_EMPTY, /* it starts without its data */
+	REMEDY_EMPTY,    /* it starts without its data */
+	REMEDY_RECREATE, /* the same on new members, if it has no data worth keeping */
 	REMEDIES
 };
 

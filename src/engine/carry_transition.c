@@ -293,12 +293,14 @@ static uint32_t convert_machines(struct conversion *c, struct engine *to, uint32
 	return shard_state_number(to, &is);
 }
 
-/* Returns the state of new members that have the data of the backup. */
+/* Returns the state of new members that have the data of the backup, or none without one. */
 static uint32_t restored_state(struct engine *to, uint32_t healthy, const struct shard_state *was)
 {
 	struct outcome loss = {.data = (uint8_t)MAX(was->final_data, (uint8_t)DATA_BACKUP),
 	                       .rpo = duration_max(was->final_rpo, was->class->sem->backup_interval)};
 
+	if (!has_intact_backup(was))
+		loss = (struct outcome){.data = DATA_LOST, .rpo = DURATION_NONE};
 	loss.data_if_moved = loss.data;
 	loss.rpo_if_moved = loss.rpo;
 	return with_losses(to, healthy, &loss);
@@ -369,6 +371,20 @@ transition_id carry_transition(struct engine *from, struct engine *to, uint32_t 
 	vec_push(&to->carried, new);
 	table_add(&to->carried_index, hash, (uint32_t)to->carried.len - 1);
 	return new.is;
+}
+
+bool is_intact_backup(const struct shard_state *c, uint16_t i)
+{
+	return c->class->roles[i] == ROLE_BACKUP && is_present(c->faults, i) &&
+	       !(c->unready && c->unready[i] & UNREADY_EMPTY);
+}
+
+bool has_intact_backup(const struct shard_state *c)
+{
+	for (uint16_t i = 0; i < c->class->n; i++)
+		if (is_intact_backup(c, i))
+			return true;
+	return false;
 }
 
 bool member_is_ready(const struct shard_state *c, const struct listed_member *m)

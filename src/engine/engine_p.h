@@ -367,6 +367,9 @@ transition_id transition_repeated(struct engine *e, transition_id s);
  */
 transition_id carry_transition(struct engine *from, struct engine *to, uint32_t shard,
                                transition_id s, const member_list *members);
+/* Returns whether replica `i` is a backup that still exists. */
+bool is_intact_backup(const struct shard_state *c, uint16_t i);
+bool has_intact_backup(const struct shard_state *c);
 bool member_is_ready(const struct shard_state *c, const struct listed_member *m);
 bool member_has_data(const struct shard_state *c, const struct listed_member *m);
 

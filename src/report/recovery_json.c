@@ -22,7 +22,7 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 		[REMEDY_NONE] = "wait",         [REMEDY_REFILL] = "catch-up", [REMEDY_START] = "start",
 		[REMEDY_DEPLOY] = "redeploy",   [REMEDY_LOWER] = "lower",     [REMEDY_PROMOTE] = "promote",
 		[REMEDY_FORCE] = "force",       [REMEDY_ADD] = "add",         [REMEDY_RESTORE] = "restore",
-		[REMEDY_EMPTY] = "start-empty",
+		[REMEDY_EMPTY] = "start-empty", [REMEDY_RECREATE] = "recreate",
 	};
 	const struct service *sv = &j->model->services[step->service];
 	const char *const *stated = procedures_of(sv)->of;

@@ -69,6 +69,7 @@ void sb_add_remedy(struct strbuf *sb, const struct recovery_step *step, const ch
 		[REMEDY_FORCE] = {"force a quorum of ", "", "force a quorum"},
 		[REMEDY_RESTORE] = {"restore ", "", "restore the backup"},
 		[REMEDY_EMPTY] = {"start ", " empty", "start it empty"},
+		[REMEDY_RECREATE] = {"recreate ", "", "recreate it"},
 	};
 	const char *on = step->places.len ? " on " : "";
 

@@ -106,7 +106,7 @@ void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct pres
 	struct candidates all = closest_to(m, (struct candidates){usable->at, usable->len}, old, least);
 	all = closest_to(m, all, m->domains[p->near].parent, least);
 	while (ret->len < p->nnew) {
-		const domain_id d = emptiest(homes, all, shard, p->remedy == REMEDY_RESTORE, ret);
+		const domain_id d = emptiest(homes, all, shard, replaces_members(p->remedy), ret);
 
 		if (d == NO_DOMAIN)
 			return;

@@ -29,7 +29,7 @@ static enum verb verb_of(enum remedy remedy)
 		return VERB_ADD;
 	if (remedy == REMEDY_REFILL)
 		return VERB_REPAIR;
-	return remedy == REMEDY_RESTORE ? VERB_RESTORE : VERB_ACCEPT;
+	return replaces_members(remedy) ? VERB_RESTORE : VERB_ACCEPT;
 }
 
 static bool is_same_remedy(const struct prescription *a, const struct prescription *b)
@@ -53,7 +53,7 @@ static bool is_harmless_to(const struct stopped_group *group, const struct presc
 {
 	if (group->fate == FATE_RECOVERS || is_same_remedy(&group->next, p))
 		return true;
-	if (p->remedy == REMEDY_RESTORE)
+	if (replaces_members(p->remedy))
 		return group->fate == FATE_GONE;
 	return !group->next.reacts_to_accept ||
 	       (group->next.remedy && verb_of(group->next.remedy) == VERB_ACCEPT);

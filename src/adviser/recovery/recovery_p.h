@@ -12,6 +12,12 @@ static inline const struct model *model_of_state(const struct state *s)
 	return engine_model(state_engine(s));
 }
 
+/* Returns whether new members take the place of all old ones. Its action is a `restore`. */
+static inline bool replaces_members(enum remedy remedy)
+{
+	return remedy == REMEDY_RESTORE || remedy == REMEDY_RECREATE;
+}
+
 /* ---- losses.c ---- */
 
 struct recovery_loss loss_of_summary(const struct summary *sum);

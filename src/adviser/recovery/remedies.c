@@ -1,6 +1,7 @@
 /* remedies - chooses what an operator does next for one shard that has stopped */
 #include "adviser/recovery/recovery_p.h"
 
+#include "engine/harm.h"
 #include "engine/quorum_count.h"
 #include "model/offers.h"
 #include "model/procedures.h"
@@ -179,8 +180,10 @@ static enum fate objection_to(const struct remnant *left, enum remedy remedy,
 /* The hosts of virtual machines and the members of a quorum aren't simply started elsewhere. */
 static bool can_be_deployed(const struct remnant *left)
 {
+	const bool has_state = left->sem->has_leader && left->sv->purpose != PURPOSE_ROUTING;
+
 	return !left->sem->min_fragments && !writes_need_majority(left->sem) && !left->sv->implied &&
-	       !left->sem->has_leader && left->sem->data_in != DATA_IN_NEEDS &&
+	       !has_state && left->sem->data_in != DATA_IN_NEEDS &&
 	       !offers_of(left->sv)->never_adds && !left->why->outcome.held;
 }
 
@@ -190,6 +193,14 @@ static bool can_grow(const struct remnant *left)
 	return left->sem->min_fragments == 1 && left->sem->has_leader && !left->sv->regional &&
 	       !writes_need_majority(left->sem) && !offers_of(left->sv)->never_adds &&
 	       !can_lower_quorum(left->sem) && !left->why->outcome.held;
+}
+
+static bool can_be_recreated(const struct remnant *left)
+{
+	const struct model *m = left->why->model;
+
+	return left->sem->min_fragments && left->backup == NO_DOMAIN &&
+	       is_disposable(m, model_service_of(m, left->why->shard));
 }
 
 static bool has_live_leader(const struct shard_why *why)
@@ -254,6 +265,8 @@ static remedy_set possible_remedies(const struct remnant *left, const struct pre
 		possible |= 1u << REMEDY_DEPLOY;
 	if (left->backup != NO_DOMAIN && left->sem->min_fragments && !left->why->outcome.held)
 		possible |= 1u << REMEDY_RESTORE;
+	if (can_be_recreated(left) && !left->why->outcome.held)
+		possible |= 1u << REMEDY_RECREATE;
 	return possible;
 }
 
@@ -280,6 +293,10 @@ static void add_details(const struct remnant *left, struct prescription *p)
 	if (p->remedy == REMEDY_RESTORE && left->replaced < MAX(left->votes, 1u)) {
 		p->nnew = count_members_to_restore(left->sem);
 		p->near = left->backup;
+	}
+	if (p->remedy == REMEDY_RECREATE) {
+		p->nnew = count_members_to_restore(left->sem);
+		p->near = home_of_dependency(left);
 	}
 }
 

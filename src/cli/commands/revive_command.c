@@ -19,6 +19,8 @@ static int answer(const struct invocation *in, struct command_input *s)
 	CLEANUP(revivals_release) struct revivals r;
 	CLEANUP(recovery_plan_release) struct recovery_plan plan;
 
+	VEC_EACH(step, &s->steps)
+		state_step(s->state, step, NULL);
 	plan_recovery(s->state, &plan);
 	find_revivals(s->state, &s->task->work_limit, &r);
 	revive_print(
@@ -29,18 +31,19 @@ static int answer(const struct invocation *in, struct command_input *s)
 
 const struct command revive_command = {
 	.name = "revive",
-	.arguments = "FILE...",
+	.arguments = "FILE... [ACTIONS...]",
 	.summary = "say what to bring back first, or how to do without",
-	.examples = "  faultline revive cluster.yaml --after 'kill rack-1 rack-2'\n",
+	.examples = "  faultline revive cluster.yaml kill rack-1 rack-2\n",
 	.about = "Lists the smallest sets of failed domains whose return restores as much service\n"
 			 "as possible. Sets that save the most data come first. Starts from what was down in\n"
-			 "exports, or in the scenario 'as-found'; --after applies failures first.\n\n"
+			 "exports, or in the scenario 'as-found', and then applies ACTIONS as 'whatif' does.\n\n"
 			 "Then plans how to continue if they don't return: what to promote, force or\n"
 			 "restore, in which order, what that loses, and how long it takes. The plan has\n"
 			 "been simulated. Its commands are only printed.\n",
 	.options = revive_options,
-	.needs = NEEDS_STATE,
+	.needs = NEEDS_STEPS,
+	.more_words = true,
 	.starts_as_found = true,
-	.check = require_one_file,
+	.check = require_files,
 	.answer = answer,
 };
