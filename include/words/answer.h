@@ -57,6 +57,7 @@ enum answer_label {
 	LABEL_FIX,      /* a change to the file or to the cluster */
 	LABEL_FIRST,    /* what to do before the step */
 	LABEL_HOW, /* the procedure of a product */
+	LABEL_MANUAL, /* where its vendor describes that */
 	LABEL_OPTIONAL, /* what makes the step smoother */
 	LABEL_INSTEAD,
 	LABEL_NEVER,   /* what can't be done at all */
@@ -98,6 +99,9 @@ struct answer_line {
 	const char *text;    /* may be empty if there is a command */
 	const char *command; /* to paste, so it never wraps; or NULL */
 	bool is_detail;      /* it belongs to the line before it, and is indented */
+	bool is_instruction; /* it is a part of a procedure, and stays even if it repeats a line */
+	bool is_pinned;      /* see answer_pin_lines() */
+	uint32_t rows_above; /* if it is pinned */
 };
 
 /* An answer with only a model is empty. Each part is optional. */
@@ -145,6 +149,13 @@ void answer_subject(struct answer_form *a, const char *fmt, ...);
 __attribute__((format(printf, 2, 3)))
 void answer_command(struct answer_form *a, const char *fmt, ...);
 
+/*
+ * Lines usually follow the table, sorted by label. This keeps those added so far in their order and
+ * in their place: below the last row, or above the table if it has no rows yet. The table must not
+ * have wrapping columns.
+ */
+void answer_pin_lines(struct answer_form *a);
+
 /* Returns how many of `n` items to show, if `most` are usually enough. */
 size_t answer_limit(const struct answer_form *a, size_t n, size_t most);
 /* Returns a sanitized text for a slot of another template. It belongs to the answer. */
@@ -157,7 +168,7 @@ const char *answer_list(struct answer_form *a, const uint32_t *ids, size_t n, si
 const char *answer_choices(struct answer_form *a, const uint32_t *ids, size_t n, size_t most,
                            add_item_fn *add);
 
-/* Sorts the lines by label, and removes those that repeat another one, other than details. */
+/* Sorts the lines that aren't pinned by label, and removes needless repetitions among them. */
 void answer_order_lines(struct answer_form *a);
 
 /* ---- answer_layout.c ---- */

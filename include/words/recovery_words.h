@@ -22,7 +22,10 @@ void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_
 
 /* ---- plan_answer.c ---- */
 
-/* Fills in the headline, the table and all lines. `s` is the state before the plan. */
+/*
+ * Fills in the plan in the order of the work. `s` is the state before it. Lines that `a` already
+ * has come before the first step.
+ */
 void answer_recovery_plan(struct answer_form *a, const struct state *s,
                           const struct recovery_plan *plan);
 /* The same without the steps: what is gone, what stays down, and what is missed. */
@@ -33,8 +36,14 @@ void answer_add_step_costs(struct answer_form *a, const struct recovery_step *st
 
 /* ---- procedure_lines.c ---- */
 
-/* Adds the precautions and the procedures for `n` steps. Neither are simulated. */
-void answer_add_procedures(struct answer_form *a, const struct state *s,
-                           const struct recovery_step *steps, size_t n);
+/* These add lines in the order of the work. What they say isn't simulated. */
+
+/* Adds what comes before `n` steps: fencing, and a copy of the survivors' data. */
+void answer_add_precautions(struct answer_form *a, const struct state *s,
+                            const struct recovery_step *steps, size_t n);
+/* Adds the risk of a step, how to choose a survivor, and the commands or the vendor's manual. */
+void answer_add_procedure(struct answer_form *a, const struct recovery_step *step);
+/* Adds what comes after `n` steps, such as the return of the old members. */
+void answer_add_follow_ups(struct answer_form *a, const struct recovery_step *steps, size_t n);
 
 #endif

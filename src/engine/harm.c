@@ -15,6 +15,15 @@ duration accepted_loss(const struct model *m, uint32_t service)
 	return m->services[owner_of_service(m, service)].may_lose;
 }
 
+bool is_disposable(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	if (!sv->sem.min_fragments)
+		return sv->purpose == PURPOSE_ROUTING;
+	return accepted_loss(m, service) == DURATION_NONE;
+}
+
 static bool covers_loss(duration may_lose, duration rpo, bool is_split)
 {
 	if (may_lose == DURATION_NONE)

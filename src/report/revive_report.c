@@ -24,9 +24,10 @@ static void print_plan(FILE *out, const struct revive_report *r)
 {
 	CLEANUP(answer_release) struct answer_form a = answer_for(r->plan->advice.model, r->look);
 
-	answer_recovery_plan(&a, r->state, r->plan);
 	if (r->plan->steps.len)
 		add_doubts(&a, r->state);
+	a.model = r->plan->advice.model;
+	answer_recovery_plan(&a, r->state, r->plan);
 	if (!a.headline && !a.lines.len)
 		return;
 	fputc('\n', out);

@@ -25,6 +25,7 @@ const char *const answer_labels[ANSWER_LABELS] = {
 	[LABEL_FIX] = "fix",
 	[LABEL_FIRST] = "first",
 	[LABEL_HOW] = "how",
+	[LABEL_MANUAL] = "manual",
 	[LABEL_OPTIONAL] = "optional",
 	[LABEL_INSTEAD] = "instead",
 	[LABEL_NEVER] = "never",
@@ -188,9 +189,27 @@ void answer_command(struct answer_form *a, const char *fmt, ...)
 	FILL_TEMPLATE(a, fmt, last_line(a)->command);
 }
 
-static int by_label(const void *a, const void *b)
+void answer_pin_lines(struct answer_form *a)
 {
-	return ORDER(((const struct answer_line *)a)->label, ((const struct answer_line *)b)->label);
+	for (size_t i = a->lines.len; i > 0 && !a->lines.at[i - 1].is_pinned; i--) {
+		a->lines.at[i - 1].is_pinned = true;
+		a->lines.at[i - 1].rows_above = (uint32_t)a->rows.len;
+	}
+}
+
+static int rank_of_line(const struct answer_line *line)
+{
+	return line->is_pinned ? -1 : (int)line->label;
+}
+
+static int by_rank(const void *a, const void *b)
+{
+	return ORDER(rank_of_line(a), rank_of_line(b));
+}
+
+static bool may_repeat(const struct answer_line *line)
+{
+	return line->is_detail || line->is_instruction || line->is_pinned;
 }
 
 static uint64_t hash_optional(const char *text)
@@ -211,7 +230,7 @@ void answer_order_lines(struct answer_form *a)
 {
 	CLEANUP(table_release) struct table seen = {0};
 
-	vec_sort(&a->lines, by_label);
+	vec_sort(&a->lines, by_rank);
 	VEC_KEEP(line, &a->lines,
-	         line->is_detail || is_new_line(&seen, line, (uint32_t)(line - a->lines.at)));
+	         may_repeat(line) || is_new_line(&seen, line, (uint32_t)(line - a->lines.at)));
 }

@@ -223,18 +223,6 @@ static void put_row(struct typesetter *t, const struct answer_form *a, const str
 	end_line(t);
 }
 
-static void put_table(struct typesetter *t, const struct answer_form *a)
-{
-	struct answer_column columns[MOST_ANSWER_COLUMNS] = {{0}};
-
-	begin_part(t);
-	place_columns(t, a, columns);
-	if (a->headings.ncells)
-		put_row(t, a, &a->headings, columns);
-	VEC_EACH(row, &a->rows)
-		put_row(t, a, row, columns);
-}
-
 /* ---- a table with wrapping columns: each cell stays below its heading ---- */
 
 static int cells_of_longest_word(const char *text)
@@ -340,13 +328,28 @@ static void put_wrapping_table(struct typesetter *t, const struct answer_form *a
 
 /* ---- labeled lines ---- */
 
-static int cells_of_labels(const struct answer_form *a)
+/* Consecutive lines of an answer. */
+struct line_range {
+	const struct answer_line *at;
+	size_t len;
+};
+
+/* Where labels begin, and where their texts do. */
+struct line_margins {
+	int label_x, text_x;
+};
+
+static struct line_margins margins_for(const struct typesetter *t, struct line_range lines,
+                                       int label_x)
 {
 	int cells = 0;
 
-	VEC_EACH(line, &a->lines)
+	VEC_EACH(line, &lines)
 		cells = wider(cells, (int)strlen(answer_labels[line->label]) + 1);
-	return cells;
+	const int after_labels = label_x + cells + GAP;
+	const bool is_narrow = t->width - after_labels < NARROWEST_TEXT;
+
+	return (struct line_margins){label_x, is_narrow ? label_x + GAP : after_labels};
 }
 
 static int cells_of_subjects(const struct answer_line *lines, size_t n)
@@ -380,18 +383,19 @@ static bool has_subject_of(const struct answer_line *line, const struct answer_l
 
 /* Writes `n` lines with the same label. Neither it nor a subject is repeated. */
 static void put_lines_of_label(struct typesetter *t, const struct answer_line *lines, size_t n,
-                               int text_x)
+                               struct line_margins margins)
 {
+	const int text_x = margins.text_x;
 	const int subjects_w = cells_of_subjects(lines, n);
 	const struct answer_line *previous = NULL;
 
-	t->x = t->out->indent;
+	t->x = margins.label_x;
 	put_text(t, TONE_STRONG, answer_labels[lines->label]);
 	put_text(t, TONE_STRONG, ":");
 	ARRAY_EACH(line, lines, n) {
 		move_to(t, text_x);
 		if (line->subject && !has_subject_of(line, previous))
-			put_paragraph(t, TONE_PLAIN, line->subject, t->out->indent + GAP);
+			put_paragraph(t, TONE_PLAIN, line->subject, margins.label_x + GAP);
 		if (line->subject && t->written > text_x + subjects_w)
 			end_line(t);
 		if (line->subject)
@@ -408,17 +412,56 @@ static void put_lines_of_label(struct typesetter *t, const struct answer_line *l
 	}
 }
 
-static void put_lines(struct typesetter *t, const struct answer_form *a)
+static void put_lines(struct typesetter *t, struct line_range lines, struct line_margins margins)
 {
-	const int after_labels = t->out->indent + cells_of_labels(a) + GAP;
-	const bool is_narrow = t->width - after_labels < NARROWEST_TEXT;
+	for (size_t first = 0, end = 0; first < lines.len; first = end) {
+		while (end < lines.len && lines.at[end].label == lines.at[first].label)
+			end++;
+		put_lines_of_label(t, &lines.at[first], end - first, margins);
+	}
+}
+
+/* ---- the parts in their order ---- */
+
+static void put_part_of_lines(struct typesetter *t, struct line_range lines)
+{
+	if (!lines.len)
+		return;
+	begin_part(t);
+	put_lines(t, lines, margins_for(t, lines, t->out->indent));
+}
+
+/* Splits off the first lines, which are pinned below at most `nrows` rows. */
+static struct line_range take_pinned_lines(struct line_range *rest, size_t nrows)
+{
+	struct line_range taken = {rest->at, 0};
+
+	while (rest->len && rest->at->is_pinned && rest->at->rows_above <= nrows) {
+		taken.len++;
+		rest->at++;
+		rest->len--;
+	}
+	return taken;
+}
+
+/* The lines of a row begin in its second column. */
+static void put_table(struct typesetter *t, const struct answer_form *a, struct line_range pinned)
+{
+	struct answer_column columns[MOST_ANSWER_COLUMNS] = {{0}};
 
 	begin_part(t);
-	for (size_t first = 0, end = 0; first < a->lines.len; first = end) {
-		while (end < a->lines.len && a->lines.at[end].label == a->lines.at[first].label)
-			end++;
-		put_lines_of_label(t, &a->lines.at[first], end - first,
-		                   is_narrow ? t->out->indent + GAP : after_labels);
+	place_columns(t, a, columns);
+	const struct line_margins margins = margins_for(t, pinned, columns[1].x + GAP);
+
+	if (a->headings.ncells)
+		put_row(t, a, &a->headings, columns);
+	for (size_t nrows = 1; nrows <= a->rows.len; nrows++) {
+		const struct line_range own = take_pinned_lines(&pinned, nrows);
+
+		put_row(t, a, &a->rows.at[nrows - 1], columns);
+		put_lines(t, own, margins);
+		if (own.len && nrows < a->rows.len)
+			begin_part(t);
 	}
 }
 
@@ -427,12 +470,15 @@ void answer_lay_out(struct answer_form *a, const struct answer_output *out)
 	struct typesetter t = {.out = out, .width = out->width ? out->width : INT_MAX};
 
 	answer_order_lines(a);
+	struct line_range lines = {a->lines.at, a->lines.len};
+
 	if (a->headline)
 		put_headline(&t, a);
+	if (a->rows.len)
+		put_part_of_lines(&t, take_pinned_lines(&lines, 0));
 	if (a->rows.len && a->wrapping)
 		put_wrapping_table(&t, a);
 	else if (a->rows.len)
-		put_table(&t, a);
-	if (a->lines.len)
-		put_lines(&t, a);
+		put_table(&t, a, take_pinned_lines(&lines, a->rows.len));
+	put_part_of_lines(&t, lines);
 }

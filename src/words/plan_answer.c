@@ -72,6 +72,8 @@ static void add_step_row(struct answer_form *a, const struct recovery_step *step
 	answer_cell(a, step->remedy ? TONE_STRONG : TONE_PLAIN, "%s",
 	            TEXT(&a->arena, sb_add_remedy, step, subject));
 	answer_add_step_costs(a, step);
+	answer_add_procedure(a, step);
+	answer_pin_lines(a);
 }
 
 static void add_table(struct answer_form *a, const struct recovery_plan *plan)
@@ -125,15 +127,19 @@ static void add_fate_line(struct answer_form *a, const struct recovery_plan *pla
 		answer_line(a, LABEL_NEVER, "force or promote it while %s", why);
 	else
 		answer_line(a, own->fate == FATE_GONE ? LABEL_GONE : LABEL_STAYS_DOWN, "%s", why);
-	answer_subject(a, "%s",
-	               is_whole_service(plan, first) ? name_services(a, &same) :
-	                                               TEXT(&a->arena, sb_add_step_subject, &part));
+	if (!is_whole_service(plan, first))
+		answer_subject(a, "%s", TEXT(&a->arena, sb_add_step_subject, &part));
+	else if (own->fate == FATE_GONE)
+		answer_subject(a, "%s", answer_list(a, same.at, same.len, same.len, sb_add_row_name));
+	else
+		answer_subject(a, "%s", name_services(a, &same));
 }
 
 static void add_fate_lines(struct answer_form *a, const struct recovery_plan *plan, enum fate fate)
 {
 	CLEANUP(free_pointer) bool *is_named = xcalloc(a->model->nservices + 1ul, sizeof(bool));
-	const size_t most = answer_limit(a, a->model->nservices, MOST_LINES);
+	const size_t all = a->model->nservices;
+	const size_t most = fate == FATE_GONE ? all : answer_limit(a, all, MOST_LINES);
 	size_t n = 0;
 
 	for (uint32_t v = 0; v < a->model->nservices; v++)
@@ -208,7 +214,8 @@ static void add_premises(struct answer_form *a, const struct recovery_plan *plan
 			add_once(&moved, step->service);
 	}
 	if (unknown.len)
-		answer_line(a, LABEL_UNKNOWN, "how long it takes to copy the data of %s; set 'restore'",
+		answer_line(a, LABEL_NOT_CHECKED,
+		            "how long it takes to copy the data of %s; set 'restore'",
 		            name_services(a, &unknown));
 	if (assumed.len)
 		answer_line(a, LABEL_ASSUMES, "a person needs {time %jd} for %s; set 'operator'",
@@ -218,20 +225,30 @@ static void add_premises(struct answer_form *a, const struct recovery_plan *plan
 		            name_services(a, &moved));
 }
 
-void answer_plan_summary(struct answer_form *a, const struct state *s,
-                         const struct recovery_plan *plan)
+static void add_outcome(struct answer_form *a, const struct state *s,
+                        const struct recovery_plan *plan)
 {
 	if (plan->nstopped || plan->steps.len)
 		set_headline(a, s, plan);
 	add_fates(a, plan);
+}
+
+void answer_plan_summary(struct answer_form *a, const struct state *s,
+                         const struct recovery_plan *plan)
+{
+	add_outcome(a, s, plan);
 	add_premises(a, plan);
 }
 
 void answer_recovery_plan(struct answer_form *a, const struct state *s,
                           const struct recovery_plan *plan)
 {
-	answer_plan_summary(a, s, plan);
+	add_outcome(a, s, plan);
+	answer_order_lines(a);
+	answer_add_precautions(a, s, plan->steps.at, plan->steps.len);
+	answer_pin_lines(a);
 	if (plan->steps.len)
 		add_table(a, plan);
-	answer_add_procedures(a, s, plan->steps.at, plan->steps.len);
+	answer_add_follow_ups(a, plan->steps.at, plan->steps.len);
+	add_premises(a, plan);
 }

@@ -6,11 +6,6 @@
 #include "model/procedures.h"
 #include "words/outcome_answer.h"
 
-enum { MOST_NAMED = 2, MOST_PLACES = 4 };
-
-/* Returns the text that a step has for a label, or NULL. */
-typedef const char *step_text_fn(const struct recovery_step *step);
-
 static const char *stated(const struct recovery_step *step, enum procedure which)
 {
 	return procedures_of(&step->advice.model->services[step->service])->of[which];
@@ -76,67 +71,46 @@ static const char *rejoin_of(const struct recovery_step *step)
 	return "rebuild the old members before clients can reach them";
 }
 
-static const char *source_of(const struct recovery_step *step)
+/* Adds the words up to a newline, or up to a command in backticks and it. Returns the rest. */
+static const char *add_instruction(struct answer_form *a, enum answer_label label, const char *text)
 {
-	return step->manual;
-}
+	const char *end = text + strcspn(text, "`\n");
+	size_t len = (size_t)(end - text);
 
-/* Adds a line for each command in backticks, with the words that lead up to it. */
-static void add_procedure(struct answer_form *a, enum answer_label label, const char *subject,
-                          const char *text)
-{
-	while (*text) {
-		const char *command = text + strcspn(text, "`");
-		size_t len = (size_t)(command - text);
+	while (*end == '`' && len && strchr(": ", text[len - 1]))
+		len--;
+	answer_line(a, label, "{text %s}", arena_strndup(&a->arena, text, len));
+	a->lines.at[a->lines.len - 1].is_instruction = true;
+	if (*end == '`') {
+		const char *command = end + 1;
 
-		while (len && strchr(": ", text[len - 1]))
-			len--;
-		answer_line(a, label, "{text %s}", arena_strndup(&a->arena, text, len));
-		answer_subject(a, "%s", subject);
-		if (!*command++)
-			return;
 		len = strcspn(command, "`");
 		answer_command(a, "{text %s}", arena_strndup(&a->arena, command, len));
-		text = command + len + (command[len] == '`');
-		text += strspn(text, ";,. ");
+		end = command + len + (command[len] == '`');
+		end += strspn(end, ";,. ");
 	}
+	return end + strspn(end, "\n ");
 }
 
-/* Adds each text once, with the services that it is for. */
-static void add_texts(struct answer_form *a, enum answer_label label,
-                      const struct recovery_step *steps, size_t n, step_text_fn *text_of)
+/* `subject` and `text` can be NULL. */
+static void add_instructions(struct answer_form *a, enum answer_label label, const char *subject,
+                             const char *text)
 {
-	CLEANUP(free_pointer) bool *is_said = xcalloc(n + 1, sizeof(bool));
-
-	for (size_t first = 0; first < n; first++) {
-		const char *text = text_of(&steps[first]);
-		CLEANUP(vec_release) VEC(uint32_t) services = {0};
-
-		if (!text || is_said[first])
-			continue;
-		for (size_t i = first; i < n; i++) {
-			const char *own = text_of(&steps[i]);
-
-			if (!own || strcmp(own, text) != 0)
-				continue;
-			is_said[i] = true;
-			if (!services.len || services.at[services.len - 1] != steps[i].service)
-				vec_push(&services, steps[i].service);
-		}
-		const char *names = answer_list(a, services.at, services.len, MOST_NAMED, sb_add_row_name);
-		add_procedure(a, label, names, text);
+	while (text && *text) {
+		text = add_instruction(a, label, text);
+		if (subject)
+			answer_subject(a, "%s", subject);
 	}
 }
 
-static void add_precautions(struct answer_form *a, const struct state *s,
+void answer_add_precautions(struct answer_form *a, const struct state *s,
                             const struct recovery_step *steps, size_t n)
 {
+	enum { MOST_PLACES = 20 };
 	CLEANUP(vec_release) place_list down = {0};
-	bool fences = false, overwrites = false, chooses = false;
+	bool fences = false, overwrites = false;
 
 	ARRAY_EACH(step, steps, n) {
-		chooses |= step->remedy == REMEDY_PROMOTE && step->has_choice && step->places.len &&
-		           !is_managed(step);
 		fences |= needs_fencing(step->remedy);
 		overwrites |= continues_with_survivors(step) && !is_managed(step);
 	}
@@ -149,17 +123,47 @@ static void add_precautions(struct answer_form *a, const struct state *s,
 		answer_line(a, LABEL_FIRST, "make sure that no old member still runs");
 	if (overwrites)
 		answer_line(a, LABEL_FIRST, "keep a copy of each survivor's data");
-	if (chooses)
-		answer_line(a, LABEL_FIRST, "if another survivor is fresher than the one named, use it");
 }
 
-void answer_add_procedures(struct answer_form *a, const struct state *s,
-                           const struct recovery_step *steps, size_t n)
+static bool names_one_of_several(const struct recovery_step *step)
 {
-	add_precautions(a, s, steps, n);
-	add_texts(a, LABEL_RISK, steps, n, risk_of);
-	add_texts(a, LABEL_FIND_OUT, steps, n, freshest_of);
-	add_texts(a, LABEL_HOW, steps, n, how_of);
-	add_texts(a, LABEL_THEN, steps, n, rejoin_of);
-	add_texts(a, LABEL_SOURCE, steps, n, source_of);
+	return step->remedy == REMEDY_PROMOTE && step->has_choice && step->places.len &&
+	       !is_managed(step);
+}
+
+void answer_add_procedure(struct answer_form *a, const struct recovery_step *step)
+{
+	add_instructions(a, LABEL_RISK, NULL, risk_of(step));
+	add_instructions(a, LABEL_FIND_OUT, NULL, freshest_of(step));
+	if (names_one_of_several(step) && stated(step, PROCEDURE_FRESHEST))
+		answer_line(a, LABEL_FIND_OUT, "if another survivor is fresher than {place %u}, use it",
+		            *step->places.at);
+	add_instructions(a, LABEL_HOW, NULL, how_of(step));
+	add_instructions(a, LABEL_MANUAL, NULL, step->manual);
+}
+
+void answer_add_follow_ups(struct answer_form *a, const struct recovery_step *steps, size_t n)
+{
+	enum { MOST_SERVICES = 20 };
+	CLEANUP(free_pointer) bool *is_said = xcalloc(n + 1, sizeof(bool));
+
+	for (size_t first = 0; first < n; first++) {
+		const char *text = rejoin_of(&steps[first]);
+		CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+		if (!text || is_said[first])
+			continue;
+		for (size_t i = first; i < n; i++) {
+			const char *own = rejoin_of(&steps[i]);
+
+			if (!own || strcmp(own, text) != 0)
+				continue;
+			is_said[i] = true;
+			if (!services.len || services.at[services.len - 1] != steps[i].service)
+				vec_push(&services, steps[i].service);
+		}
+		const char *names = answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_row_name);
+
+		add_instructions(a, LABEL_THEN, names, text);
+	}
 }

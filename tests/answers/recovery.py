@@ -12,7 +12,7 @@ NODES = [node for nodes in SITES.values() for node in nodes]
 SYSTEMS = ["etcd", "consul", "vault", "zookeeper", "kraft", "galera", "mongodb", "mysql-group-replication", "primary-standby",
            "postgres-sync", "postgres-patroni", "postgres-patroni-sync", "postgres-patroni-strict", "redis-sentinel", "redis-cluster",
            "kafka, min_insync: 2", "ceph", "cassandra", "tikv", "elasticsearch", "minio", "single", "stateless", "stateless, write: 2",
-           "proxmox-ha", "raft, shard_outage: all"]
+           "proxmox-ha", "raft, shard_outage: all", "keepalived", "redis-sentinel, may_lose: all", "kafka, may_lose: all"]
 MODES = ["pass", "pass", "down", "read-only", "freeze", "start"]
 EXTENTS = {"nothing": 0, "maybe": 0, "recent": 1, "since-backup": 2, "all": 3}
 DATA = {"safe": 0, "tail": 1, "stale": 1, "backup": 2, "lost": 3}

@@ -320,7 +320,8 @@
     - |-
       1 +restore db on b1 +up to 24 h +4 h 5 min
        +promote crm on b3 +up to 1 s +30 min
-       +2 +promote erp on b3 +up to 1 s +4 h 30 min
+       +risk: .*
+      \s+2 +promote erp on b3 +up to 1 s +4 h 30 min
     - erp +rto of 4 h
     - crm +rpo of 0
   not_text: [crm +rto]
@@ -482,3 +483,64 @@
   exit: 0
   groups:
     - {service: db, name: db, writes: 'yes', data: stale}
+
+- name: revive-recreates-disposable-services
+  why: A cache and a floating address have nothing worth keeping, so their dependent runs again. Other data is gone.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      cache: {system: memorystore, tier: BASIC, replicas: [a], may_lose: all}
+      files: {system: single, replicas: [a1], may_lose: 1h}
+      vip: {system: keepalived, replicas: [a1, a2]}
+      app: {system: stateless, replicas: [a1, b1], needs: [cache, vip]}
+  run: [revive, FILE, kill, a]
+  exit: 0
+  text: ['recreate cache on b +all data', 'recreate vip on b\d +nothing', wait for app, 'gone: +files ']
+  not_text: [stays down]
+
+- name: restore-without-backup-only-if-disposable
+  why: Without a backup, only a service that may lose everything starts again.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      cache: {system: memorystore, tier: BASIC, replicas: [a], may_lose: all}
+      files: {system: single, replicas: [a1], may_lose: 1h}
+      vip: {system: keepalived, replicas: [a1, a2]}
+      app: {system: stateless, replicas: [a1, b1], needs: [cache, vip]}
+  run: [whatif, FILE, kill a then restore cache on b and restore files on b1]
+  exit: 0
+  text: ['cache .*running +LOST', 'restore files on b1.*no backup']
+
+- name: revive-in-the-order-of-the-work
+  why: People follow a plan from the top. All that is gone is named, and each step has all of its own commands.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    systems:
+      ledger:
+        like: raft
+        recovery:
+          source: Ledger runbook
+          freshest: "compare `ctl position`"
+          force: "`ctl restart`; `ctl edit`; `ctl restart`"
+          rejoin: "`ctl wipe`; `ctl join`; `ctl wipe`"
+    services:
+      one: {system: ledger, replicas: [a1, a2, b1]}
+      two: {system: ledger, replicas: [a1, a2, b2], needs: {one: down}}
+      g1: {system: single, replicas: [a1]}
+      g2: {system: single, replicas: [a1]}
+      g3: {system: single, replicas: [a1]}
+      g4: {system: single, replicas: [a1]}
+      g5: {system: single, replicas: [a1]}
+      g6: {system: single, replicas: [a1]}
+  run: [revive, FILE, kill, a]
+  exit: 0
+  text:
+    - '(?s)gone: +g1, g2, g3, g4, g5 and g6.*fence a.*keep a copy.*quorum of one'
+    - '(?s)quorum of one.*ctl position.*ctl restart\n +ctl edit\n +ctl restart.*Ledger runbook.*quorum of two'
+    - '(?s)quorum of two.*ctl position.*ctl restart.*ctl restart.*ctl wipe.*ctl join.*ctl wipe'

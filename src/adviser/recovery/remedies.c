@@ -180,10 +180,8 @@ static enum fate objection_to(const struct remnant *left, enum remedy remedy,
 /* The hosts of virtual machines and the members of a quorum aren't simply started elsewhere. */
 static bool can_be_deployed(const struct remnant *left)
 {
-	const bool has_state = left->sem->has_leader && left->sv->purpose != PURPOSE_ROUTING;
-
 	return !left->sem->min_fragments && !writes_need_majority(left->sem) && !left->sv->implied &&
-	       !has_state && left->sem->data_in != DATA_IN_NEEDS &&
+	       !left->sem->has_leader && left->sem->data_in != DATA_IN_NEEDS &&
 	       !offers_of(left->sv)->never_adds && !left->why->outcome.held;
 }
 
@@ -199,7 +197,7 @@ static bool can_be_recreated(const struct remnant *left)
 {
 	const struct model *m = left->why->model;
 
-	return left->sem->min_fragments && left->backup == NO_DOMAIN &&
+	return left->backup == NO_DOMAIN && !left->why->outcome.held &&
 	       is_disposable(m, model_service_of(m, left->why->shard));
 }
 
@@ -265,7 +263,7 @@ static remedy_set possible_remedies(const struct remnant *left, const struct pre
 		possible |= 1u << REMEDY_DEPLOY;
 	if (left->backup != NO_DOMAIN && left->sem->min_fragments && !left->why->outcome.held)
 		possible |= 1u << REMEDY_RESTORE;
-	if (can_be_recreated(left) && !left->why->outcome.held)
+	if (can_be_recreated(left))
 		possible |= 1u << REMEDY_RECREATE;
 	return possible;
 }

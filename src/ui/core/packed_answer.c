@@ -60,6 +60,9 @@ static void pack_line(struct strbuf *sb, const struct answer_line *line)
 {
 	pack_number(sb, line->label);
 	pack_number(sb, line->is_detail);
+	pack_number(sb, line->is_instruction);
+	pack_number(sb, line->is_pinned);
+	pack_number(sb, line->rows_above);
 	pack_text(sb, line->subject);
 	pack_text(sb, line->text);
 	pack_text(sb, line->command);
@@ -70,6 +73,9 @@ static struct answer_line unpack_line(const char **at, struct answer_form *owner
 	struct answer_line line = {.label = (enum answer_label)unpack_number(at)};
 
 	line.is_detail = unpack_number(at);
+	line.is_instruction = unpack_number(at);
+	line.is_pinned = unpack_number(at);
+	line.rows_above = unpack_number(at);
 	line.subject = unpack_text(at, owner);
 	line.text = unpack_text(at, owner);
 	line.command = unpack_text(at, owner);

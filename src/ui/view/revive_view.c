@@ -159,12 +159,13 @@ static void write_plan_step(FILE *out, const struct ui *ui, const struct recover
 		answer_headline(&a, NULL, TONE_PLAIN, "Step %u comes first.", step->stage);
 	else
 		answer_headline(&a, NULL, TONE_PLAIN, "This %s.", TEXT(&a.arena, sb_add_cost, step->loss));
-	answer_add_procedures(&a, ui->state, step, 1);
+	answer_add_precautions(&a, ui->state, step, 1);
+	answer_add_procedure(&a, step);
+	answer_add_follow_ups(&a, step, 1);
+	answer_pin_lines(&a);
 	answer_remove_subjects(&a);
-	/* the pane is short, and these would push the procedure out of it */
-	VEC_KEEP(line, &a.lines,
-	         (line->label != LABEL_RISK || !step->loss.extent) &&
-	             (line->label != LABEL_FIND_OUT || step->has_choice));
+	/* the pane is short, and its headline has the loss */
+	VEC_KEEP(line, &a.lines, line->label != LABEL_RISK || !step->loss.extent);
 	write_row(out, &a, ROW_STEP, is_ready ? *step->advice.steps : (struct step){NULL, 0});
 }
 

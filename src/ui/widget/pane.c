@@ -122,11 +122,17 @@ void pane_add_answer(struct pane *p, const struct answer_form *a)
 	VEC_EACH(line, &a->lines)
 		widest = larger(widest, text_cells(answer_labels[line->label]) + 1);
 	add_rows(p, a, widest + GAP);
+	VEC_EACH(line, &a->lines) {
+		const bool begins_label = line == a->lines.at || line[-1].label != line->label;
+
+		if (line->is_pinned)
+			add_labeled_line(p, line, begins_label, widest + GAP);
+	}
 	for (enum answer_label label = 0; label < ANSWER_LABELS; label++) {
 		size_t n = 0;
 
 		VEC_EACH(line, &a->lines)
-			if (line->label == label)
+			if (line->label == label && !line->is_pinned)
 				add_labeled_line(p, line, n++ == 0, widest + GAP);
 	}
 }
