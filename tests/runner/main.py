@@ -1,0 +1,176 @@
+"""Runs command tests and property tests in parallel.
+
+  tests/run                        all of them
+  tests/run can-last-copy --show   one test, with what the program printed
+  tests/run 'kafka-*'              by a pattern for names
+  tests/run tests/cli/whatif       by file or directory
+
+FAULTLINE_CASES=10% plays fewer random cases, and FAULTLINE_EVERY=5 runs every fifth test.
+"""
+import argparse
+import collections
+import functools
+import json
+import os
+import shlex
+import shutil
+import subprocess
+import sys
+import textwrap
+import traceback
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from .command_test import CommandTest, Update, arguments_of
+from .compare import compare
+from .mock_tools import was_sampled_anew
+from .program import TESTS, TOP, Miss, Skip
+from .recordings import visible
+from .suite import Entry, find_tests, in_parallel, sandbox
+from .yaml_files import apply_updates
+
+USUAL_PROGRAM = str(TOP / "build/release/faultline")
+ATTEMPTS = 3  # if a stalled machine has spoiled the samples of a mock
+SHOWN_LINES = 40  # of the last command of a test that fails
+
+
+@dataclass
+class Outcome:
+    state: str = "passed"  # or failed, or skipped
+    reason: str = ""
+    transcript: str = ""
+    seconds: float = 0  # of processor time
+    updates: list[Update] = field(default_factory=list)
+
+
+def last_command(transcript: str) -> str:
+    lines = transcript[transcript.rfind("\n$ ") + 1:].splitlines()
+    return "\n".join(lines[:SHOWN_LINES] + ["..."] * (len(lines) > SHOWN_LINES))
+
+
+def play(options: argparse.Namespace, entry: Entry, attempt: int = 1) -> Outcome:
+    start = sum(os.times()[:4])
+    outcome = Outcome()
+    with sandbox(options.program) as program:
+        try:
+            if options.accept and isinstance(entry.test, CommandTest):
+                outcome.updates = entry.test.play(program, accepts=True)
+            else:
+                entry.test.check(program)
+        except Skip as skip:
+            outcome = Outcome("skipped", str(skip))
+        except Miss as miss:
+            if attempt < ATTEMPTS and was_sampled_anew(program):
+                return play(options, entry, attempt + 1)
+            outcome = Outcome("failed", str(miss))
+        except Exception:  # an output that a test can't parse must not end the others
+            outcome = Outcome("failed", traceback.format_exc())
+        if options.keep:
+            shutil.copytree(program.folder, options.keep / entry.test.name, symlinks=True, dirs_exist_ok=True)
+    if options.show:
+        outcome.transcript = program.transcript
+    elif outcome.state == "failed":
+        outcome.transcript = last_command(program.transcript)
+    outcome.seconds = sum(os.times()[:4]) - start
+    return outcome
+
+
+def tally(*words: str) -> None:
+    sys.stdout.flush()
+    subprocess.run(["sh", str(TESTS / "tools/tally"), *words], check=True)
+
+
+def command_for(entry: Entry, program: str) -> str:
+    """Returns the command that runs a test again."""
+    variables = [f"{name}={os.environ[name]}" for name in ("FAULTLINE_CASES", "FAULTLINE_SEED", "ADVICE_SEEDS")
+                 if name in os.environ and entry.path.suffix == ".py"]
+    option = [] if program == USUAL_PROGRAM else ["--program", os.path.relpath(program)]
+    return shlex.join([*variables, os.path.join(os.path.relpath(TESTS), "run"), *option, entry.test.name])
+
+
+def report(entry: Entry, outcome: Outcome, program: str) -> None:
+    if outcome.state == "skipped":
+        tally("skipped", entry.test.name, outcome.reason)
+    elif outcome.state == "failed":
+        command = command_for(entry, program)
+        details = "\n".join(filter(None, [entry.test.why, outcome.transcript, f"=> {outcome.reason}", f"run it again: {command}"]))
+        print(f"FAILED {entry.test.name} in {os.path.relpath(entry.path)}\n{textwrap.indent(visible(details), '    ')}\n")
+        tally("failed", command)
+    elif outcome.transcript:
+        print(f"passed {entry.test.name}\n{textwrap.indent(visible(outcome.transcript), '    ')}")
+
+
+def accept(outcomes: list[tuple[Entry, Outcome]]) -> None:
+    """Rewrites the files, and names the tests in which more than the wording has changed."""
+    updates: dict[Path, dict[str, list[Update]]] = collections.defaultdict(dict)
+    for entry, outcome in outcomes:
+        if outcome.updates:
+            updates[entry.path][entry.test.name] = outcome.updates
+    for path, tests in sorted(updates.items()):
+        apply_updates(path, tests)
+        print(f"updated {os.path.relpath(path)}")
+        for name, changes in sorted(tests.items()):
+            if keys := {change.key for change in changes} & {"exit", "facts", "mentions"}:
+                print(f"    {name}: {', '.join(sorted(keys))}")
+
+
+def print_times(outcomes: list[tuple[Entry, Outcome]]) -> None:
+    seconds: dict[Path, float] = collections.defaultdict(float)
+    for entry, outcome in outcomes:
+        seconds[entry.path] += outcome.seconds
+    for path in sorted(seconds, key=seconds.__getitem__)[-20:]:
+        print(f"{seconds[path]:6.1f} s  {os.path.relpath(path)}")
+    print(f"{sum(seconds.values()):6.1f} s  of processor time in all")
+
+
+def print_inputs(entries: list[Entry]) -> None:
+    json.dump([{"name": test.name, "fixture": test.keys.get("fixture"), "files": test.keys.get("files", {}),
+                "commands": list(map(arguments_of, test.steps))} for _, test in entries if isinstance(test, CommandTest)], sys.stdout)
+
+
+def run_tests(entries: list[Entry], options: argparse.Namespace) -> int:
+    outcomes = []
+    for entry, outcome in in_parallel(functools.partial(play, options), entries, options.jobs):
+        report(entry, outcome, options.program)
+        outcomes.append((entry, outcome))
+        if len(outcomes) % 500 == 0:
+            print(f"cases: {len(outcomes)} of {len(entries)}", flush=True)
+        if options.fail_fast and outcome.state == "failed":
+            break
+    accept(outcomes)
+    if options.times:
+        print_times(outcomes)
+    counts = collections.Counter(outcome.state for _, outcome in outcomes)
+    tally("passed", str(counts["passed"]))
+    print(f"cases: {counts['passed']} passed, {counts['failed']} failed, {counts['skipped']} skipped")
+    return int(counts["failed"] > 0)
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser("tests/run", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("tests", nargs="*", metavar="TEST", help="a name, a pattern, a file or a directory")
+    parser.add_argument("--program", type=lambda path: os.path.abspath(path), default=USUAL_PROGRAM, help="(default: build/release/faultline)")
+    parser.add_argument("--show", action="store_true", help="print all commands with their output")
+    parser.add_argument("--accept", action="store_true", help="rewrite the recordings that differ")
+    parser.add_argument("--compare", metavar="REV", help="list the differences from an older commit or program instead")
+    parser.add_argument("--keep", type=Path, metavar="DIRECTORY", help="copy the files of each test there")
+    parser.add_argument("--list", action="store_true", help="only print the names and files")
+    parser.add_argument("--inputs", action="store_true", help="only print the inputs and commands, as JSON")
+    parser.add_argument("--times", action="store_true", help="print the files that take the most processor time")
+    parser.add_argument("-x", "--fail-fast", action="store_true", help="stop at the first failure")
+    parser.add_argument("-j", "--jobs", type=int, default=os.cpu_count() or 1, help="(default: one for each processor)")
+    return parser.parse_intermixed_args()
+
+
+def main() -> int:
+    options = parse_options()
+    entries = find_tests(options.tests)[::int(os.environ.get("FAULTLINE_EVERY") or 1)]
+    if options.list:
+        print("\n".join(f"{test.name}\t{os.path.relpath(path)}" for path, test in entries))
+        return 0
+    if options.inputs:
+        print_inputs(entries)
+        return 0
+    if not os.access(options.program, os.X_OK):
+        raise SystemExit(f"there is no program {options.program}; run 'make' first")
+    return compare(entries, options) if options.compare else run_tests(entries, options)

@@ -1,0 +1,101 @@
+"""Tests the runner with a script in place of the program: every kind of expectation must be able to fail."""
+import json
+import os
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from . import compare
+from .command_test import CommandTest
+from .program import Miss, Program
+from .suite import Entry, sandbox
+from .yaml_files import apply_updates, read_tests
+
+TEXT = "outage: db stops.\n  db  1 up, needs 2\n  way out:  bring back n1\n"
+SHARD = {"service": "db", "name": "db", "writes": "no", "split_brain": False, "why": "no quorum"}
+JSON = json.dumps({"groups": [SHARD], "files": [{"diagnostics": [{"code": "FL201", "fingerprint": "abc"}]}]})
+
+
+def stand_in(program: Program, text: str = TEXT, document: str = JSON, status: int = 0) -> str:
+    paths = program.write("json", document), program.write("text", text)
+    path = program.write("program", f'#!/bin/sh\ncase "$*" in *json*) cat "{paths[0]}";; *) cat "{paths[1]}";; esac\nexit {status}\n')
+    os.chmod(path, 0o755)
+    return path
+
+
+def passes(path: str, keys: dict[str, Any]) -> bool:
+    with sandbox(path) as program:
+        try:
+            CommandTest({"name": "a", **keys}).check(program)
+        except (Miss, ValueError):
+            return False
+    return True
+
+
+def accepted(program: Program, path: str, keys: str) -> dict[str, Any]:
+    file = Path(program.write("test.yaml", f"- name: a\n  steps:\n    - run: whatif\n{keys}\n\n# kept\n- {{name: b, shell: 'true'}}\n"))
+    with sandbox(path) as inner:
+        apply_updates(file, {"a": read_tests(file)[0].play(inner, accepts=True)})
+    assert "\n\n# kept\n" in file.read_text(encoding="utf-8")
+    return read_tests(file)[0].keys
+
+
+def expectations(program: Program) -> None:
+    path = stand_in(program)
+    rows: list[tuple[str, Any, Any]] = [
+        ("exit", 0, 1), ("exit", [0, 1], [1, 3]), ("text", ["quo.um"], ["yes"]), ("text", ["db"], "db"), ("not_text", ["yes"], ["db"]),
+        ("codes", ["FL201"], ["FL202"]), ("not_codes", ["FL202"], ["FL201"]), ("stdout", JSON, JSON + "\n"),
+        ("groups", [SHARD], [{**SHARD, "writes": "yes"}]), ("groups", [SHARD], [{**SHARD, "name": "other"}]),
+        ("json", {"groups": [{}]}, {"groups": []}), ("says", "no quorum\n", "a quorum\n"), ("exit", 0, None)]
+    for key, right, wrong in rows:
+        assert passes(path, {"run": "json", key: right}), (key, right)
+        assert not passes(path, {"run": "json", key: wrong}), (key, wrong)
+    assert not passes(path, {"run": "json", "exit": 0, "txet": ["a"]})
+    assert not passes(path, {"run": "json", "stdout": JSON, "stderr": "a"})
+    assert not passes(stand_in(program, status=99), {"run": "json", "text": ["db"]})
+
+
+def scripts(program: Program) -> None:
+    path = stand_in(program)
+    assert passes(path, {"shell": "run 0 a; says db; lacks web; not false; same a; hooks 0"})
+    for script in "false", "! true", "not true", "not grep a missing", "run 1 a", "run 0 a; says web", "run 0 a; lacks db", "worse a", "hooks 1":
+        assert not passes(path, {"shell": f"{script}\ntrue"}), script
+
+
+def rewording(program: Program) -> None:
+    keys = accepted(program, stand_in(program), "      facts:\n      mentions:")
+    for old, new, is_same in (("1 up, needs 2", "quorum 2, has 1 of 3", True), ("bring back", "restart", True), ("no quorum", "a minority", True),
+                              ('"why"', '"new": 1, "why"', True), ("needs 2", "needs 3", False), ("n1", "n2", False),
+                              ("outage", "no outage", False), ('"no"', '"yes"', False), ("false", "true", False)):
+        assert passes(stand_in(program, TEXT.replace(old, new), JSON.replace(old, new)), keys) == is_same, new
+
+
+def accepting(program: Program) -> None:
+    for text in "", "\n", "a", " a \n\n\tb\n", "\n# a\n", ' "a\\\n\n', "\x1b[1m\r\n\udcff", "a\n  \n":
+        keys = accepted(program, stand_in(program, text, status=1), "      stdout: |\n        old\n\n        text")
+        assert passes(stand_in(program, text, status=1), keys), text
+        assert not passes(stand_in(program, text + " ", status=1), keys), text
+        assert not passes(stand_in(program, text), keys), text
+
+
+def comparing(program: Program) -> None:
+    entry = Entry(Path(), CommandTest({"name": "a", "steps": [{"run": "whatif", "exit": 0}, {"shell": "faultline a"}]}))
+    old = compare.record(stand_in(program), entry)
+
+    def kinds(path: str) -> list[list[str]]:
+        return [one.kinds for one in compare.differences(old, compare.record(path, entry))]
+
+    assert kinds(stand_in(program)) == []
+    assert kinds(stand_in(program, text="a")) == [["text"]] * 2
+    assert kinds(stand_in(program, document=JSON.replace("abc", "abd"))) == [["fingerprints", "JSON"]]
+    assert kinds(stand_in(program, status=99)) == [["exit status"]] * 3
+
+
+class Case(NamedTuple):
+    name: str
+    check: Callable[[Program], None]
+    why: str = "All other tests rely on the runner."
+    is_compared: bool = False
+
+
+CASES = [Case(f"runner-{check.__name__}", check) for check in (expectations, scripts, rewording, accepting, comparing)]
