@@ -7,7 +7,7 @@ MANUALS := $(wildcard docs/man/*.[1-9])
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 
 # The parts of `make check`, the longest first
-CHECKS := answers units cases knowledge $(if $(filter asan,$(MODE)),,judged) readme completion room $(if $(filter release,$(MODE)),schema packaging screens) \
+CHECKS := cases units $(if $(filter asan,$(MODE)),,judged) readme completion $(if $(filter release,$(MODE)),schema packaging screens) \
 	replay names $(if $(filter asan,$(MODE)),,layers)
 TALLY := sh tests/tools/tally
 
@@ -40,13 +40,12 @@ unit: $(CHOSEN) $(PROGRAM) ## build and run one file of unit tests, such as TEST
 units: $(UNIT_PROGRAMS) $(PROGRAM)
 	@for unit in $(LINUX_UNITS:$(B)/tests/%=%); do $(TALLY) skipped $$unit 'it needs Linux'; done
 	$(LIVE) $(RUN_UNITS) $(UNIT_RUNS)
-cases: $(PROGRAM)
-	@$(call needs_python,columns) $(TALLY) run columns python3 -B -m doctest tests/tools/same_facts.py
-	$(LIVE) NOTUI=$(NOTUI) bash tests/tools/run-cases $(PROGRAM)
-answers: $(PROGRAM)
-	$(LIVE) $(call needs_yaml,answers) $(YAML_PYTHON) tests/answers/run.py $(PROGRAM)
-knowledge: $(PROGRAM)
-	$(LIVE) $(call needs_yaml,knowledge) $(YAML_PYTHON) tests/knowledge/run.py $(PROGRAM)
+cases: $(PROGRAM) ## run the command and property tests, or only TEST=NAME, a file or a directory
+answers: TEST = tests/cli tests/semantics
+knowledge: TEST = tests/properties/partial_knowledge.py
+room: TEST = tests/properties/pod_room.py
+cases answers knowledge room: $(PROGRAM)
+	$(LIVE) $(call needs_yaml,$@) set -f; NOTUI=$(NOTUI) tests/run --program $(PROGRAM) $(TEST)
 readme: $(PROGRAM)
 	@$(call needs,[ -z '$(NOTUI)' ],transcripts,this build has no explorer) \
 		$(TALLY) run transcripts bash tests/tools/run-readme $(PROGRAM) $(DOCUMENTS)
@@ -58,8 +57,6 @@ judged: $(PROGRAM)
 	@$(call needs,/usr/bin/python3 -c 'import yaml',judged,/usr/bin/python3 or its module yaml is missing) \
 		$(TALLY) run lab-player tests/lab/test_play.py -q && $(TALLY) run judged tests/lab/rejudge.py $(PROGRAM) \
 		&& $(TALLY) run judged-kubernetes tests/lab/kubernetes/rejudge.py $(PROGRAM)
-room: $(PROGRAM)
-	@$(call needs_python,room) $(TALLY) run room tests/tools/check_room.py $(PROGRAM)
 completion: $(PROGRAM)
 	@$(TALLY) run completion bash tests/tools/check-completion $(PROGRAM)
 schema: $(PROGRAM)
@@ -69,6 +66,7 @@ packaging: $(PROGRAM)
 		B=$(B) NOTUI=$(NOTUI) PLAY='$(PLAY)' $(TALLY) run packaging bash tests/tools/check-packaging $(PROGRAM)
 page-test: screens $(B)/tests/unit/cli/test_share ## compare pages of `faultline share` with the terminal, ROUNDS=1 times each
 	@$(RUN_UNITS) $(B)/tests/unit/cli/test_share
+	@tests/run --program $(PROGRAM) tests/cli/share.yaml options-share
 screens: $(PROGRAM)
 	@$(call needs,[ -n '$(PAGE)' ],page-test,this build has no page: run make page) \
 		$(call needs,command -v node,page-test,node is missing) \
@@ -107,8 +105,12 @@ compile_commands.json: FORCE ## write the compilation database for editors and c
 	@$(MAKE) --no-print-directory -n -B V=1 objects $(TEST_OBJECTS) $(addsuffix .o,$(UNITS) $(FUZZERS) $(BENCHES)) \
 		build/page/play.wasm | sh tests/tools/compile-commands >$@.new
 	@mv $@.new $@
+.PHONY: compare
+compare: $(PROGRAM) ## list what differs from the program of an older commit, REV=main, on all test inputs
+	$(if $(REV),,$(error set REV to a commit: make compare REV=main))
+	$(LIVE) set -f; FAULTLINE_CASES=$${FAULTLINE_CASES:-10%} tests/run --program $(PROGRAM) --compare '$(REV)' $(TEST)
 accept: $(PROGRAM) $(UNIT_PROGRAMS) ## update the expected outputs; review the diff afterwards
-	@bash tests/tools/run-cases --accept $(PROGRAM)
+	@NOTUI=$(NOTUI) tests/run --program $(PROGRAM) --accept tests/cli tests/semantics
 	@bash tests/tools/run-readme $(PROGRAM) --accept $(DOCUMENTS)
 	@sh tests/tools/check-manual $(PROGRAM) --accept $(DOCUMENTS) $(MANUALS)
 	@ACCEPT=1 $(RUN_UNITS) $(UNIT_RUNS)
@@ -117,7 +119,7 @@ fuzz: ## run each fuzzer with clang's libFuzzer for FUZZ_SECONDS=20
 	@sh tests/tools/run-fuzzers $(FUZZ_SECONDS) build/fuzz
 bench: $(BENCHES) $(PROGRAM) ## measure time and memory with a million shards, and their growth with other input
 	@if command -v python3 >/dev/null; then \
-		tests/bench/measure-estates.py $(PROGRAM) tests/answers/companies/*.yaml; fi
+		tests/bench/measure-estates.py $(PROGRAM) tests/fixtures/companies/*.yaml; fi
 	@$(B)/tests/bench/make_million > $(B)/million.yaml
 	@$(B)/tests/bench/bench $(B)/million.yaml $(PROGRAM)
 	@$(B)/tests/bench/bench_commands $(B)/million.yaml $(PROGRAM)

@@ -1,7 +1,7 @@
 # Builds the unit tests, fuzzers and benchmarks. checks.mk runs them.
 
 TEST_LIB := $(B)/libtests.a
-TEST_OBJECTS := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/*.c))
+TEST_OBJECTS := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/*.c tests/reference/*.c))
 programs = $(patsubst %.c,$(B)/%,$(sort $(wildcard $(1))))
 UNITS   := $(call programs,tests/unit/*/test_*.c) $(if $(NOTUI),,$(call programs,tests/term/test_*.c))
 units_named = $(foreach name,$(1),$(filter %/$(name),$(UNITS)))
@@ -25,7 +25,7 @@ BENCHES := $(call programs,tests/bench/*.c)
 TEST_PACKAGES := cmocka vterm jansson
 # Tables in tests omit empty fields.
 TEST_CPPFLAGS := -Wno-missing-field-initializers -Itests -UNDEBUG $(call pkg,--cflags $(TEST_PACKAGES))
-# A unit test takes longer to optimize than to run. That isn't so for the twin in tests/lib.
+# A unit test takes longer to optimize than to run. That isn't so for the twin in tests/reference.
 UNIT_OPT      := $(call default_level,-O0)
 TEST_LDLIBS   := $(call pkg,--libs $(TEST_PACKAGES))
 

@@ -1,9 +1,9 @@
 /*
- * cases - the worked examples in tests/conformance: one JSON object per line, with the model in
+ * cases - the worked examples in tests/semantics/engine: one JSON object per line, with the model in
  * "yaml"
  *
  *	struct cases cases;
- *	cases_load(&cases, "tests/conformance/by-hand.jsonl");
+ *	cases_load(&cases, "tests/semantics/engine/worked-quorums.jsonl");
  *	for (size_t i = 0; i < cases.len; i++)
  *		puts(case_text(&cases.at[i], "actions"));
  *	cases_release(&cases);

@@ -5,7 +5,7 @@
 #include "analysis/survive.h"
 #include "base/mem.h"
 #include "engine/state.h"
-#include "lib/twin.h"
+#include "reference/twin.h"
 
 /* ---- the engine ---- */
 

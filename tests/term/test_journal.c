@@ -200,7 +200,7 @@ static void a_session_with_moves__has_the_file_and_the_moves(void **state)
 static void a_session_of_an_export__is_not_compared_with_it(void **state)
 {
 	struct fixture *f = *state;
-	struct harness *h = START(f, "tests/cases/exports-as-files/topics.txt");
+	struct harness *h = START(f, "tests/fixtures/exports-as-files/topics.txt");
 
 	assert_true(harness_wait(h, "? help", PATIENCE));
 	harness_send(h, "K");
@@ -212,8 +212,8 @@ static void a_session_of_an_export__is_not_compared_with_it(void **state)
 static void a_session_of_exports__has_their_placement(void **state)
 {
 	struct fixture *f = *state;
-	struct harness *h = START(f, "tests/cases/exports-as-files/topics.txt",
-	                          "tests/cases/exports-as-files/brokers.txt");
+	struct harness *h = START(f, "tests/fixtures/exports-as-files/topics.txt",
+	                          "tests/fixtures/exports-as-files/brokers.txt");
 	char path[128];
 
 	assert_true(harness_wait(h, "? help", PATIENCE));

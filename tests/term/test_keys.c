@@ -42,7 +42,7 @@ static struct harness *start(const char *term)
 
 	snprintf(set, sizeof(set), "TERM=%s", term);
 	h = harness_start_with(24, 80, (const char *const[]){set, NULL},
-	                       (const char *const[]){program(), "tests/cases/shop/input.yaml", NULL});
+	                       (const char *const[]){program(), "tests/fixtures/shop/input.yaml", NULL});
 	if (!harness_wait(h, "q quit", ENOUGH_MS))
 		fail_msg("no first screen under %s:\n%s", term, harness_screen(h));
 	return h;
@@ -198,7 +198,7 @@ static void own_keys__work_in_lessons_and_presentations(void **state)
 	harness_send(h, "q");
 	stop(h);
 	h = harness_start_with(24, 80, env,
-	                       (const char *const[]){program(), "tests/cases/shop/input.yaml", "--present", NULL});
+	                       (const char *const[]){program(), "tests/fixtures/shop/input.yaml", "--present", NULL});
 	assert_shows(h, "n notes   H help", terms[0], "the start of a presentation");
 	harness_send(h, "q");
 	stop(h);

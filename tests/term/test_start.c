@@ -13,8 +13,8 @@
 #include "lib/harness.h"
 
 #define PATIENCE 5000 /* in milliseconds */
-#define SHOP "tests/cases/shop/input.yaml"
-#define BROKEN "tests/cases/check-broken-text/input.yaml"
+#define SHOP "tests/fixtures/shop/input.yaml"
+#define BROKEN "tests/fixtures/check-broken-text/input.yaml"
 
 #define START(...) harness_start(24, 80, (const char *[]){ program(), __VA_ARGS__, NULL })
 
@@ -96,7 +96,7 @@ static void the_way_back__is_copied_and_said_at_the_end(void **state)
 	assert_true(harness_wait(h, " failed.", PATIENCE));
 	harness_send(h, "y");
 	assert_true(harness_wait(h, "faultline whatif " SHOP " kill eu-1   (sent to", PATIENCE));
-	assert_true(wrote(h, "\x1b]52;c;ZmF1bHRsaW5lIHdoYXRpZiB0ZXN0cy9jYXNlcy9zaG9wL2lucHV0LnlhbWwga2lsbCBldS0x\a"));
+	assert_true(wrote(h, "\x1b]52;c;ZmF1bHRsaW5lIHdoYXRpZiB0ZXN0cy9maXh0dXJlcy9zaG9wL2lucHV0LnlhbWwga2lsbCBldS0x\a"));
 	harness_send(h, "q");
 	assert_true(harness_wait(h, "faultline whatif " SHOP " kill eu-1", PATIENCE));
 	assert_int_equal(harness_stop(h), 0);

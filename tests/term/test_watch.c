@@ -18,7 +18,7 @@
 #include "lib/harness.h"
 
 #define PATIENCE 20000 /* in milliseconds */
-#define TOPICS "tests/cases/watch-once/topics.txt"
+#define TOPICS "tests/fixtures/watch-once/topics.txt"
 
 static char folder[] = "/tmp/faultline-watched-XXXXXX"; /* for temporary files */
 

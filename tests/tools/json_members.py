@@ -3,16 +3,21 @@ The members of JSON output, from documents that the program writes, and from the
 
 members(PROGRAM, COMMAND) yields the names of members that mean the same, and their types.
 """
+import contextlib
 import functools
-import glob
 import json
 import os
 import re
 import subprocess
+import sys
 import tempfile
 from typing import Any, Dict, Iterable, Iterator, List, Set, Tuple
 
 root = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
+sys.path.append(root + "/tests")
+from runner.command_test import CommandTest, arguments_of, run_step
+from runner.program import Skip
+from runner.suite import find_tests, sandbox
 
 # The files in src/report that write the JSON of each command. `now` is an object that several commands have.
 WRITERS = {"batches": "batches_report.c returns_report.c", "can": "can/can_json.c answer_report.c returns_report.c",
@@ -26,21 +31,21 @@ WRITERS = {"batches": "batches_report.c returns_report.c", "can": "can/can_json.
            "traffic": "traffic_report.c common_parts.c", "trend": "trend.c",
            "whatif": "whatif/steps_json.c whatif/against.c", "worst": "worst_report.c"}
 
-# Commands whose documents are not in tests/cases, because they contain times, or because no case needed them.
-FILES = ["tests/cases/exports-as-files/topics.txt", "tests/cases/exports-as-files/brokers.txt"]
+# Commands whose documents are not in tests/cli, because they contain times, or because no case needed them.
+FILES = ["tests/fixtures/exports-as-files/topics.txt", "tests/fixtures/exports-as-files/brokers.txt"]
 KAFKA, HOSTS, EDGE = "topologies/kafka-like.yaml", "topologies/when-hosts-fail.yaml", "topologies/anycast-edge.yaml"
-RUNS = (["revive", "tests/cases/revive-plan/sites.yaml", "--after=kill main", "--format=json"],
+RUNS = (["revive", "tests/fixtures/revive-plan/sites.yaml", "--after=kill main", "--format=json"],
         ["import", *FILES, "--format=json", "-o", "/dev/null", "--force"],
         ["import", *FILES, "--format=json"],
-        ["import", "tests/cases/import-empty/noise.txt", "--format=json", "-o", "/dev/null", "--force"],
-        ["check", "tests/cases/check-include/twice.yaml", "--format=json"],
+        ["import", "tests/fixtures/import-empty/noise.txt", "--format=json", "-o", "/dev/null", "--force"],
+        ["check", "tests/fixtures/check-include/twice.yaml", "--format=json"],
         ["can", KAFKA, "drain", "b-rack-1", "--format=json"], ["can", HOSTS, "drain", "h1", "--format=json"],
         ["can", *FILES, "drain", "broker-11", "--format=json"],
         ["whatif", HOSTS, "kill", "h1", "then", "repair", "--format=json"],
         ["whatif", "topologies/raft-two-azs.yaml", "slow", "a-2", "300ms", "--format=json"],
         ["whatif", KAFKA, "--load=60%", "kill", "us-east-1a", "--format=json"],
         ["can", KAFKA, "--load=60%", "drain", "us-east-1a", "--format=json"],
-        ["lesson", "e1", "--grade", "topologies/exercises", "tests/cases/lesson-grades", "--format=json"],
+        ["lesson", "e1", "--grade", "topologies/exercises", "tests/fixtures/lesson-grades", "--format=json"],
         ["check", "--record", "--quiet", KAFKA], ["trend", KAFKA, "--format=json"],
         ["check", "--record", "--quiet", EDGE], ["trend", EDGE, "--format=json"],
         ["--plain", KAFKA], ["log", "--format=json"], ["log", "1", "--format=json"],
@@ -72,19 +77,19 @@ Types = Dict[str, List[str]] # of each path
 TYPES = {bool: "yes/no", int: "number", float: "number", str: "text", type(None): "null", dict: "object", list: "list"}
 
 
-def outputs(folder: str) -> Iterator[Tuple[str, str]]:
-    """Yields the command lines of a case, each with its output."""
-    with open(folder + "/args") as file:
-        lines = [line for line in file.read().split("\n") if line.strip() and not line.startswith("#")]
-    if not os.path.exists(folder + "/expected.out"):
-        return
-    with open(folder + "/expected.out", errors="replace") as file:
-        text = file.read()
-    if len(lines) == 1:
-        yield lines[0], text
-        return
-    parts = re.split(r"^\$ faultline (.*)\n", text, flags=re.M)
-    yield from zip(parts[1::2], parts[2::2])
+def outputs_of_tests(program: str) -> Iterator[Tuple[str, str]]:
+    """Yields the command and the output of each test step that asks for JSON, and has it recorded."""
+    def is_example(step: Dict[str, Any]) -> bool:
+        return bool({"stdout", "facts"} & set(step) and re.search(r"(--format|-f)[ =]json", str(step.get("run"))))
+
+    for _, test in sorted(find_tests([root + "/tests/cli"]), key=lambda entry: entry.test.name + "/"):
+        if isinstance(test, CommandTest) and any(map(is_example, test.steps)):
+            with sandbox(os.path.abspath(program)) as tested, contextlib.suppress(Skip):
+                test.set_up(tested)
+                for step in test.steps:
+                    output = run_step(tested, step).out
+                    if is_example(step):
+                        yield arguments_of(step)[0], output
 
 
 def renamed(path: str, rules: List[Tuple[str, str]]) -> str:
@@ -121,9 +126,7 @@ def walk(value: Any, path: str, found: Types, keys: Set[str]) -> None:
 
 def documents(program: str) -> Iterator[Tuple[str, str]]:
     """Yields the name of a command and the text that it printed."""
-    for folder in sorted(glob.glob(root + "/tests/cases/*/")):
-        for line, text in outputs(folder):
-            yield line.split()[0], text
+    yield from outputs_of_tests(program)
     with open(os.path.join(root, KAFKA)) as file:
         changed = file.read()
     for old, new in CHANGES:

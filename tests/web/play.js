@@ -222,8 +222,7 @@ function checkChanged(file) {
 /* ---- exports and manifests ---- */
 
 /* Returns the words of a line, or null if it has options, which the page doesn't have. */
-function readImport(line) {
-  const [command, ...files] = line.match(/'[^']*'|"[^"]*"|\S+/g)?.map((word) => word.replace(/^(['"])(.*)\1$/, '$2')) ?? [];
+function readImport([command, ...files]) {
   return command === 'import' && files.length && !files.some((file) => /^-/.test(file)) ? files : null;
 }
 
@@ -258,21 +257,31 @@ function firstDifference(got, want) {
 const percent = parseInt((process.env.FAULTLINE_CASES || '').match(/\d+(?=%)/) || 100, 10);
 const isSampled = (_, i) => Math.floor((i + 1) * percent / 100) > Math.floor(i * percent / 100);
 
-const LIST_OF_CASES = /^tests\/answers\/(imports\/)?[^/]*$/;
+const LIST_OF_CASES = /^tests\/(cli|semantics)\//;
 const findPlacements = (folder) => readFolder(path.join(root, folder)).map(([name]) => path.join(folder, name))
   .filter((name) => !LIST_OF_CASES.test(name))
   .filter((name) => name.endsWith('.yaml') && fs.readFileSync(path.join(root, name)).includes('faultline:'));
 
-const cases = path.join(root, 'tests/cases');
-const imports = fs.readdirSync(cases).flatMap((name) => {
-  const args = path.join(cases, name, 'args');
-  const lines = fs.existsSync(args) ? fs.readFileSync(args, 'utf8').split('\n') : [];
-  return lines.map(readImport).filter(Boolean).map((files) => [path.join(cases, name), files]);
-});
+const tests = JSON.parse(spawnSync(path.join(root, 'tests/run'), ['--inputs', path.join(root, 'tests/cli')],
+  { encoding: 'utf8', maxBuffer: 1 << 28 }).stdout);
+const imports = tests.filter(({ fixture }) => fixture).flatMap(({ fixture, commands }) =>
+  commands.map(readImport).filter(Boolean).map((files) => [path.join(root, 'tests/fixtures', fixture), files]));
+
+/* Writes the files of the tests that have only placements, and returns their directory. */
+function writeInlinePlacements() {
+  const isPlacement = ([name, text]) => /^[\w/-]+\.yaml$/.test(name) && /^faultline: 1/m.test(text);
+  for (const { name, files } of tests.filter((test) => Object.entries(test.files).every(isPlacement)))
+    for (const [file, text] of Object.entries(files)) {
+      const target = path.join(scratch, 'inline', name, file);
+      fs.mkdirSync(path.dirname(target), { recursive: true });
+      fs.writeFileSync(target, text);
+    }
+  return path.relative(root, path.join(scratch, 'inline'));
+}
 
 openPage();
 const placements = names.length ? names :
-  ['topologies', 'tests'].flatMap(findPlacements).filter(isSampled);
+  ['topologies', 'tests', writeInlinePlacements()].flatMap(findPlacements).filter(isSampled);
 for (const file of placements)
   withPage(file, () => checkPlacement(file));
 for (const file of names.length ? names : ['topologies/example.yaml', 'topologies/two-azs.yaml'])

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "lib/twin.h"
+#include "reference/twin.h"
 #include "model/doubts.h"
 #include "model/level_names.h"
 #include "model/names.h"

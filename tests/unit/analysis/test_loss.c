@@ -12,7 +12,7 @@
 #include "lib/given.h"
 #include "lib/player.h"
 #include "lib/randoms.h"
-#include "lib/twin.h"
+#include "reference/twin.h"
 
 static void ask(const char *yaml, unsigned level, uint32_t kill, uint64_t seed, struct fleet_loss *ret)
 {

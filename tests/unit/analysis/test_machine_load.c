@@ -1,7 +1,7 @@
 /*
  * Tests who serves shards after failures, and how busy that makes machines: analysis/load.h.
  *
- * Each line of tests/truth/load.jsonl is a JSON object:
+ * Each line of tests/semantics/engine/load.jsonl is a JSON object:
  *
  *   name, why          what is tested, and its source
  *   file, steps        a placement file and actions
@@ -175,7 +175,7 @@ static void load_goes_where_it_does_in_real_systems(void **state)
 	size_t wrong = 0;
 
 	(void)state;
-	cases_load(&cases, "tests/truth/load.jsonl");
+	cases_load(&cases, "tests/semantics/engine/load.jsonl");
 	for (size_t i = 0; i < cases.len; i++)
 		wrong += try_case(&cases.at[i]) > 0;
 	print_message("%zu cases, %zu differ\n", cases.len, wrong);

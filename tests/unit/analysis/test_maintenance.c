@@ -16,7 +16,7 @@
 #include "lib/given.h"
 #include "lib/randoms.h"
 #include "lib/stories.h"
-#include "lib/twin.h"
+#include "reference/twin.h"
 #include "model/doubts.h"
 #include "model/names.h"
 

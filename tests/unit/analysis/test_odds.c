@@ -19,7 +19,7 @@
 #include "lib/given.h"
 #include "lib/player.h"
 #include "lib/randoms.h"
-#include "lib/twin.h"
+#include "reference/twin.h"
 #include "model/names.h"
 
 /* ---- all sets of failures ---- */

@@ -2,7 +2,7 @@
  * Tests how much longer writes take because of slow domains, with measurements on real clusters and
  * with worked cases.
  *
- * Each line of tests/truth/slow.jsonl is a JSON object:
+ * Each line of tests/semantics/engine/slow.jsonl is a JSON object:
  *
  *   id, truth, source  what is tested, and how it is known
  *   input, actions     a placement file and its steps
@@ -28,7 +28,7 @@
 #include "model/names.h"
 #include "report/whatif.h"
 
-static const char *cases_path = "tests/truth/slow.jsonl";
+static const char *cases_path = "tests/semantics/engine/slow.jsonl";
 
 struct play {
 	struct model *m;

@@ -150,7 +150,7 @@ static void worked_cases__are_answered_exactly(void **state)
 	struct cases cases;
 
 	(void)state;
-	cases_load(&cases, "tests/conformance/worst.jsonl");
+	cases_load(&cases, "tests/semantics/engine/worst.jsonl");
 	for (size_t i = 0; i < cases.len; i++) {
 		const json_t *c = cases.at[i].json;
 		struct strbuf expected = {0};

@@ -219,13 +219,13 @@ static void identities__are_the_recorded_ones(void **state)
 	const char *why;
 
 	(void)state;
-	assert_true(source_read(&recorded, "tests/released/identities", &why));
+	assert_true(source_read(&recorded, "tests/compat/released/identities", &why));
 	ARRAY_EACH(m, messages, COUNT_OF(messages)) {
 		const char *line = arena_printf(&a, "\n%s \"%s\"\n", m->name, m->identity);
 		const char *first = strstr(recorded.text, arena_printf(&a, "\n%s ", m->name));
 
 		if (!first)
-			fail_msg("%s is new. Append this to tests/released/identities:%s", m->name, line);
+			fail_msg("%s is new. Append this to tests/compat/released/identities:%s", m->name, line);
 		else if (strncmp(first, line, strlen(line)) != 0)
 			fail_msg("the identity of %s has changed: keep it, and use REWORDED", m->name);
 	}

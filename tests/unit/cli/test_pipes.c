@@ -1,7 +1,7 @@
 /*
  * Tests that commands read pipes like files.
  *
- * Each sample export in tests/cases is read as a file, through a FIFO, and from standard input as
+ * Each sample export in tests/fixtures is read as a file, through a FIFO, and from standard input as
  * "-" and /dev/stdin. The results must be the same. The program runs in this process, because
  * thousands of processes would take too long.
  */
@@ -233,17 +233,10 @@ static struct source open_export(const char *path)
 	return export;
 }
 
-/* Returns whether a file in a test case is input. The others are listed in tests/tools/run-cases. */
-static bool is_input(const char *path)
+static bool is_file(const char *path)
 {
-	static const char *const others[] = {"args", "env", "stdin", "expected.out", "expected.err",
-	                                     "exit", "names", "needs-tui"};
-	const char *name = strrchr(path, '/') + 1;
 	struct stat st;
 
-	for (size_t i = 0; i < COUNT_OF(others); i++)
-		if (!strcmp(name, others[i]))
-			return false;
 	return stat(path, &st) == 0 && S_ISREG(st.st_mode);
 }
 
@@ -258,7 +251,7 @@ static void each_export__is_read_from_pipes_like_from_a_file(void **state)
 	for (size_t i = 0; i < samples.gl_pathc; i++) {
 		struct source export;
 
-		if (!is_input(samples.gl_pathv[i]) || !is_sampled(i))
+		if (!is_file(samples.gl_pathv[i]) || !is_sampled(i))
 			continue;
 		export = open_export(samples.gl_pathv[i]);
 		for (size_t k = 0; k < COUNT_OF(commands) && !looks_like_faultline_file(&export); k++) {
@@ -303,7 +296,7 @@ static int set_up(void **state)
 	char *percent = getenv("FAULTLINE_SAMPLE") ? xstrdup(getenv("FAULTLINE_SAMPLE")) : NULL;
 
 	(void)state;
-	cases = realpath("tests/cases", NULL);
+	cases = realpath("tests/fixtures", NULL);
 	sb_addf(&pattern, "%s/*/*", cases);
 	if (glob(sb_text(&pattern), 0, NULL, &samples) || !mkdtemp(folder) || chdir(folder) ||
 	    mkfifo(paths[FROM_FIFO], 0600))

@@ -14,8 +14,6 @@
 #include "cli/command_p.h"
 #include "cli/share/shared_page_p.h"
 
-/* ---- texts of the file and of the command line ---- */
-
 static const char hostile[] =
 	"</title><script>alert(1)</script><!-- ]]> & \" ' ` @FILE@ @TITLE@ "
 	"\xe2\x80\xae\xe2\x80\x8f\xe2\x80\xa8\xc2\x85";
@@ -74,50 +72,10 @@ static void texts_add_no_html(void **state)
 	assert_same_html(&plain, &options);
 }
 
-/* ---- writing the file ---- */
-
-/* Runs a script in a new directory, with the program as $FAULTLINE. Returns its exit status. */
-static int run_script(const char *script)
-{
-	CLEANUP(sb_release) struct strbuf whole = {0};
-
-	sb_addf(&whole, "dir=$(mktemp -d) && cd \"$dir\" && (%s); status=$?; rm -r \"$dir\"; exit $status",
-	        script);
-	return system(whole.text) >> 8;
-}
-
-static void a_page_is_written_as_a_whole(void **state)
-{
-	(void)state;
-	if (!has_shared_page())
-		skip();
-	assert_int_equal(run_script("$FAULTLINE share 1 -qo a.html && $FAULTLINE share 2 -qo a.html &&"
-	                            "$FAULTLINE share 2 -q | cmp - a.html &&"
-	                            "$FAULTLINE share 2 -qo - | cmp - a.html"), 0);
-	assert_int_equal(run_script("$FAULTLINE share 1 -o none/a.html 2>err; s=$?;"
-	                            "grep -q \"none/a.html': No such file\" err && exit $s"), 3);
-	/* a limit of 50 blocks for files, as on a full disk */
-	assert_int_equal(run_script("(trap '' XFSZ; ulimit -f 50; $FAULTLINE share 1 -o a.html 2>err); s=$?;"
-	                            "grep -q \"a.html': File too large\" err && [ \"$(ls)\" = err ] &&"
-	                            "exit $s"), 3);
-}
-
-static void only_pages_are_replaced(void **state)
-{
-	(void)state;
-	if (!has_shared_page())
-		skip();
-	assert_int_equal(run_script("echo faultline: 1 >a.yaml; $FAULTLINE share 1 -o a.yaml 2>err; s=$?;"
-	                            "grep -q 'not a web page' err && grep -q faultline a.yaml && exit $s"),
-	                 3);
-	assert_int_equal(run_script(": >a.html; $FAULTLINE share 1 -qo a.html && [ -s a.html ]"), 0);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(texts_add_no_html), cmocka_unit_test(a_page_is_written_as_a_whole),
-		cmocka_unit_test(only_pages_are_replaced),
+		cmocka_unit_test(texts_add_no_html),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

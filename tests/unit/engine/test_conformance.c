@@ -1,4 +1,4 @@
-/* Runs the worked examples in tests/conformance with the engine and its twin. */
+/* Runs the worked examples in tests/semantics/engine with the engine and its twin. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -11,7 +11,7 @@
 #include "lib/cases.h"
 #include "lib/given.h"
 #include "lib/player.h"
-#include "lib/twin.h"
+#include "reference/twin.h"
 #include "model/level_names.h"
 #include "model/names.h"
 
@@ -149,31 +149,31 @@ static void all_cases_hold(const struct player *p, const char *path)
 static void engine__gives_the_outcomes_worked_by_hand(void **state)
 {
 	(void)state;
-	all_cases_hold(&players[ENGINE], "tests/conformance/by-hand.jsonl");
-	all_cases_hold(&players[ENGINE], "tests/conformance/by-hand-2.jsonl");
-	all_cases_hold(&players[ENGINE], "tests/conformance/by-hand-3.jsonl");
+	all_cases_hold(&players[ENGINE], "tests/semantics/engine/worked-quorums.jsonl");
+	all_cases_hold(&players[ENGINE], "tests/semantics/engine/worked-behavior-keys.jsonl");
+	all_cases_hold(&players[ENGINE], "tests/semantics/engine/worked-systems.jsonl");
 }
 
 static void twin__gives_the_outcomes_worked_by_hand(void **state)
 {
 	(void)state;
-	all_cases_hold(&players[TWIN], "tests/conformance/by-hand.jsonl");
-	all_cases_hold(&players[TWIN], "tests/conformance/by-hand-2.jsonl");
-	all_cases_hold(&players[TWIN], "tests/conformance/by-hand-3.jsonl");
+	all_cases_hold(&players[TWIN], "tests/semantics/engine/worked-quorums.jsonl");
+	all_cases_hold(&players[TWIN], "tests/semantics/engine/worked-behavior-keys.jsonl");
+	all_cases_hold(&players[TWIN], "tests/semantics/engine/worked-systems.jsonl");
 }
 
 static void engine__gives_the_outcomes_of_random_what_ifs(void **state)
 {
 	(void)state;
-	all_cases_hold(&players[ENGINE], "tests/conformance/whatif.jsonl");
-	all_cases_hold(&players[ENGINE], "tests/conformance/whatif-2.jsonl");
+	all_cases_hold(&players[ENGINE], "tests/semantics/engine/random-quorums.jsonl");
+	all_cases_hold(&players[ENGINE], "tests/semantics/engine/random-behavior-keys.jsonl");
 }
 
 static void twin__gives_the_outcomes_of_random_what_ifs(void **state)
 {
 	(void)state;
-	all_cases_hold(&players[TWIN], "tests/conformance/whatif.jsonl");
-	all_cases_hold(&players[TWIN], "tests/conformance/whatif-2.jsonl");
+	all_cases_hold(&players[TWIN], "tests/semantics/engine/random-quorums.jsonl");
+	all_cases_hold(&players[TWIN], "tests/semantics/engine/random-behavior-keys.jsonl");
 }
 
 /* ---- tolerance ---- */
@@ -220,7 +220,7 @@ static void all_tolerances_hold(const struct player *p)
 	struct cases cases;
 	size_t wrong = 0;
 
-	cases_load(&cases, "tests/conformance/tolerance.jsonl");
+	cases_load(&cases, "tests/semantics/engine/tolerance.jsonl");
 	for (size_t i = 0; i < cases.len; i++) {
 		size_t here = wrong_tolerances(p, &cases.at[i]);
 
@@ -353,7 +353,7 @@ static void engine__breaks_as_many_shards_as_listed_for_each_set(void **state)
 	size_t wrong = 0;
 
 	(void)state;
-	cases_load(&cases, "tests/conformance/worst.jsonl");
+	cases_load(&cases, "tests/semantics/engine/worst.jsonl");
 	for (size_t i = 0; i < cases.len; i++) {
 		size_t here = wrong_sets(&cases.at[i]);
 

@@ -1,7 +1,7 @@
 /*
  * Tests who gets lost replicas, with cases from documentation and from real clusters.
  *
- * Each line of tests/truth/repair.jsonl is a JSON object:
+ * Each line of tests/semantics/engine/repair.jsonl is a JSON object:
  *
  *   name, why, agrees  what is tested, its source, and how the real system differs
  *   file, steps        a placement file and actions
@@ -29,7 +29,7 @@
 #include "lib/randoms.h"
 #include "model/names.h"
 
-static const char *cases_path = "tests/truth/repair.jsonl";
+static const char *cases_path = "tests/semantics/engine/repair.jsonl";
 
 static const char *domain_name(const struct model *m, domain_id d)
 {

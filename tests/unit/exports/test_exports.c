@@ -260,7 +260,7 @@ static struct source read_case(const char *name)
 	const char *why;
 	char path[256];
 
-	snprintf(path, sizeof(path), "tests/cases/%s", name);
+	snprintf(path, sizeof(path), "tests/fixtures/%s", name);
 	if (!source_read(&source, path, &why))
 		fail_msg("%s: %s", path, why);
 	return source;

@@ -75,7 +75,7 @@ static char *imported(const struct choice *chosen, size_t n)
 	for (size_t i = 0; i < n; i++) {
 		const char *why;
 		char path[256];
-		snprintf(path, sizeof(path), "tests/cases/%s", chosen[i].file);
+		snprintf(path, sizeof(path), "tests/fixtures/%s", chosen[i].file);
 		assert_true(source_read(&sources[i], path, &why));
 		inventory_read(&inv, &(struct export){
 			.name = chosen[i].file, .text = sources[i].text, .len = sources[i].len, .file = (uint16_t)(i + 1),

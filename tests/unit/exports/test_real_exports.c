@@ -1,5 +1,5 @@
 /*
- * Tests exports of real clusters, tests/cases/import-real-SYSTEM-STATE. All formats of a state must
+ * Tests exports of real clusters, tests/fixtures/import-real-SYSTEM-STATE. All formats of a state must
  * give the same placement: its members, the leader first, their roles, and what was down.
  */
 #include <setjmp.h>
@@ -200,7 +200,7 @@ static struct result import_files(const char *state, const char *files)
 	while ((name = strtok_r(rest, " ", &rest)) != NULL) {
 		const char *why;
 		char path[256];
-		snprintf(path, sizeof(path), "tests/cases/import-real-%s/%s", state, name);
+		snprintf(path, sizeof(path), "tests/fixtures/import-real-%s/%s", state, name);
 		assert_true(n < MOST_FILES);
 		if (!source_read(&sources[n], path, &why))
 			fail_msg("%s: %s", path, why);

@@ -1,6 +1,6 @@
 /*
  * Kubernetes manifests: cases from its documentation, its issues, and charts, and files that are broken or hostile. A
- * case is a JSON object on a line of tests/truth/manifests.jsonl:
+ * case is a JSON object on a line of tests/semantics/engine/manifests.jsonl:
  *
  *   name, why   what is tested, and where the answer comes from
  *   manifest    the text of the file
@@ -24,14 +24,14 @@
 
 #include "imports/from_manifests.h"
 
-#define CASES "tests/truth/manifests.jsonl"
+#define CASES "tests/semantics/engine/manifests.jsonl"
 #define LINE_MAX_BYTES (1 << 16)
 
 /* ---- one manifest ---- */
 
 struct checked { struct source nodes, source; struct diag_list diags; struct cluster *cluster; struct manifests *m; };
 
-/* Nearly every quorum here lacks a budget and minDomains. tests/answers has cases for these notes. */
+/* Nearly every quorum here lacks a budget and minDomains. tests/cli has cases for these notes. */
 static void drop_usual_notes(struct diag_list *diags)
 {
 	DIAG_REMOVE(d, diags, d->severity == SEVERITY_NOTE &&

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "lib/randoms.h"
-#include "lib/twin_scheduler.h"
+#include "reference/twin_scheduler.h"
 #include "manifests/workloads_p.h"
 
 #define SEED 20261220u

@@ -17,7 +17,7 @@
 #include "base/text.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "lib/twin.h"
+#include "reference/twin.h"
 #include "model/names.h"
 #include "query/query.h"
 #include "rules/rule_list.h"

@@ -1,5 +1,5 @@
 /*
- * Tests the JSON output of `whatif` with the examples in tests/conformance, and properties of all
+ * Tests the JSON output of `whatif` with the examples in tests/semantics/engine, and properties of all
  * reports.
  */
 #include <setjmp.h>
@@ -141,13 +141,13 @@ static void assert_file_agrees(const char *path)
 static void the_report__says_what_the_cases_by_hand_say(void **state)
 {
 	(void)state;
-	assert_file_agrees("tests/conformance/by-hand.jsonl");
+	assert_file_agrees("tests/semantics/engine/worked-quorums.jsonl");
 }
 
 static void the_report__says_what_the_random_cases_say(void **state)
 {
 	(void)state;
-	assert_file_agrees("tests/conformance/whatif.jsonl");
+	assert_file_agrees("tests/semantics/engine/random-quorums.jsonl");
 }
 
 #define THREE \

@@ -637,13 +637,13 @@ static void every_schema_ever_released__is_migrated_and_kept_aside(void **state)
 	}
 }
 
-/* ---- journals of released versions, in tests/journals ---- */
+/* ---- journals of released versions, in tests/compat/journals ---- */
 
 static void unpack(const char *path, int version)
 {
 	char command[320];
 
-	snprintf(command, sizeof(command), "gzip -dc tests/journals/version-%d.db.gz > '%s'", version, path);
+	snprintf(command, sizeof(command), "gzip -dc tests/compat/journals/version-%d.db.gz > '%s'", version, path);
 	assert_int_equal(system(command), 0);
 }
 

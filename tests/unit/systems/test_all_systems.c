@@ -244,20 +244,20 @@ static void parameters__have_an_effect_each(void **state)
 			if (!strncmp(line + 2, "replication_factor:", 19))
 				continue; /* it has none, or follows from the others; see test_parameters.c */
 			if (!strcmp(b->name, "minio") && !strncmp(line + 2, "drives:", 7))
-				continue; /* matters for up to 8 servers, see tests/truth */
+				continue; /* matters for up to 8 servers, see tests/semantics/engine */
 			if (!strcmp(b->name, "seaweedfs") && !strncmp(line + 2, "placement:", 10))
-				continue; /* matters with fewer copies than servers, see tests/answers */
+				continue; /* matters with fewer copies than servers, see tests/semantics */
 			if (!strcmp(b->name, "vault") && !strncmp(line + 2, "min_quorum:", 11))
 				continue; /* matters with cleanup_dead_servers, see test_dynamic_members.c */
 			if (!strcmp(b->name, "proxmox-ha") && !strncmp(line + 2, "shutdown_policy:", 16))
-				continue; /* only selects an assumption, see tests/answers/estates.yaml */
+				continue; /* only selects an assumption, see tests/semantics */
 			if (!strcmp(b->name, "postgres-patroni-sync") &&
 			    !strncmp(line + 2, "synchronous_node_count:", 23))
-				continue; /* sets the default roles, see tests/answers/met.yaml */
+				continue; /* sets the default roles, see tests/semantics */
 			if (!strcmp(b->name, "postgres-patroni-sync") && !strncmp(line + 2, "copies:", 7))
-				continue; /* matters with the voters of strict mode, see tests/answers/met.yaml */
+				continue; /* matters with the voters of strict mode, see tests/semantics */
 			if (!strncmp(line + 2, "two_node:", 9))
-				continue; /* matters for two nodes, see tests/answers/names.yaml */
+				continue; /* matters for two nodes, see tests/semantics */
 			snprintf(name, sizeof name, "%.*s", (int)strcspn(line + 2, ":"), line + 2);
 			if (!has_effect(b->name, name, line, &plain))
 				fail_msg("nothing changes with the parameter '%s' of '%s'", name, b->name);

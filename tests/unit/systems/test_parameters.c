@@ -373,7 +373,7 @@ static void own_parameters__win_over_later_names(void **state)
 	size_t n = 0, wrong = 0;
 
 	(void)state;
-	assert_true(source_read(&list, "tests/released/names", &why));
+	assert_true(source_read(&list, "tests/compat/released/names", &why));
 	/* no parameter could ever have the name of a key of systems */
 	const char *of_systems = find_released_names(list.text, "system");
 	for (size_t i = 0; i < nkey_lists; i++) {

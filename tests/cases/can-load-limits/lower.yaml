@@ -1,5 +1,0 @@
-faultline: 1
-levels: [az, node]
-topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
-services:
-  web: {system: load-balancer, survive: {writes: [az], load: {az: 80%}}, replicas: [a1, b1, c1]}

@@ -1,3 +1,0 @@
-faultline: 1
-topology: {a: {}}
-services: {s: {groups: {g: [b]}}}

@@ -1,2 +1,0 @@
-faultline: 1
-include: [topology.yaml, services/orders.yaml]

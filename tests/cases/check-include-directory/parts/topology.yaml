@@ -1,3 +1,0 @@
-faultline: 1
-levels: [az, node]
-topology: {a: [n1, n2], b: [n3], c: [n4]}

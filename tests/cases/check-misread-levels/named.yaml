@@ -1,8 +1,0 @@
-faultline: 1
-levels: [region, zone, node]
-topology:
-  zone-a: [n1, n2, n3]
-  zone-b: [n4]
-  zone-c: [n5]
-services:
-  orders: {system: raft, survive: [zone], replicas: [n1, n2, n3]}

@@ -1,2 +1,0 @@
-faultline: 1
-topology: {a: [

@@ -1,5 +1,0 @@
-faultline: 1
-levels: [fd, rack, node]
-topology: {a: {r1: [n1, n4]}, b: {r2: [n2]}, c: {r3: [n3]}}
-services:
-  kv: {survive: [fd], spread: {fd: 1}, replicas: [n1, n2, n3]}

@@ -1,5 +1,0 @@
-faultline: 1
-levels: [fd, az, node]
-topology: {a: {r1: [n1, n4], r2: [n2]}, c: {r3: [n3]}}
-services:
-  kv: {replicas: [n1, n2, n3]}

@@ -1,6 +1,0 @@
-faultline: 1
-levels: [node]
-topology: [n1, n2, n3, n4]
-services:
-  front: {system: load-balancer, survive: [node], replicas: [n1, n2, n3]}
-  store: {replicas: [n1, n2, n3]}

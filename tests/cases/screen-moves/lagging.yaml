@@ -1,7 +1,0 @@
-faultline: 1
-topology: {r: {a: [n1], b: [n2], c: [n3]}}
-services:
-  db:
-    system: postgres-patroni
-    survive: [az]
-    replicas: [n1, n2, n3]

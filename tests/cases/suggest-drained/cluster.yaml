@@ -1,6 +1,0 @@
-faultline: 1
-levels: [az, node]
-topology: {az-1: [n1, n2], az-2: [n3], az-3: [n4], az-4: [n5]}
-services:
-  kv: {survive: [az], replicas: [n1, n3, n4]}
-  wide: {survive: [az], replicas: [n1, n3, n4, n5, n2]}

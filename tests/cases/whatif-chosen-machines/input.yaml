@@ -1,5 +1,0 @@
-faultline: 1
-levels: [rack, node]
-topology: {r1: [a, b], r2: [c, d], r3: [e, f]}
-services:
-  users: {system: cassandra, replication_factor: 3, replicas: [a, b, c, d, e, f]}

@@ -1,0 +1,789 @@
+- name: batches-bad
+  steps:
+    - run: batches
+      exit: 2
+      stderr: |
+        faultline batches: no input file; name one, or use '-' for standard input
+        try 'faultline batches --help'
+    - run: batches --keep rights ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline batches: option '--keep' is all, writes, reads or data, not 'rights'
+        try 'faultline batches --help'
+    - run: batches --headroom 9 ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline batches: option '--headroom' needs a whole number from 0 to 8, not '9'
+        try 'faultline batches --help'
+    - run: batches --level noed ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline batches: the file has no level 'noed'; did you mean 'node'?
+    - run: batches --service order ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline batches: the file has no service 'order'; did you mean 'orders'?
+
+- name: batches-down
+  run: batches --format csv --after 'kill b-rack-1' ../../../topologies/kafka-like.yaml
+  exit: 0
+  stdout: |
+    batch,domain,service,name,loss,after_others,why,down
+    1,/us-east-1/us-east-1b/b-rack-2/b07,,,,,,
+    1,/us-east-1/us-east-1b/b-rack-2/b08,,,,,,
+    ,/us-east-1/us-east-1b/b-rack-1/b05,,,,,,1
+    ,/us-east-1/us-east-1b/b-rack-1/b06,,,,,,1
+    ,/us-east-1/us-east-1a/a-rack-1/b01,orders,orders-0,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+    ,/us-east-1/us-east-1a/a-rack-1/b02,,,unknown,,"can't tell, because orders needs a majority of controllers, which the file lacks",
+    ,/us-east-1/us-east-1a/a-rack-2/b03,orders,orders-1,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+    ,/us-east-1/us-east-1a/a-rack-2/b04,orders,orders-4,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+    ,/us-east-1/us-east-1c/c-rack-1/b09,orders,orders-37,stopped,,none of the 2 in-sync replicas needed to write is available,
+    ,/us-east-1/us-east-1c/c-rack-1/b10,orders,orders-1,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+    ,/us-east-1/us-east-1c/c-rack-2/b11,orders,orders-0,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+    ,/us-east-1/us-east-1c/c-rack-2/b12,orders,orders-11,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+
+- name: batches-json
+  steps:
+    - run: batches --format json ../shop/input.yaml
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../shop/input.yaml", "level": "node", "keep": "writes", "headroom": 0, "partial": false, "domains": 8, "gone_already": 0, "broken_already": 0, "at_least": 3, "proven": true, "batches": [
+          {"domains": ["/eu/eu-1/dc-a/rack-1/n2"], "groups": 2, "as_tight": 2, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "orders", "name": "orders-1", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "carts", "name": "carts-0", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"}]},
+          {"domains": ["/eu/eu-1/dc-a/rack-2/n3", "/eu/eu-2/dc-b/rack-1/n4"], "groups": 4, "as_tight": 4, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "orders", "name": "orders-0", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-1", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-2", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"}]},
+          {"domains": ["/eu/eu-1/dc-a/rack-1/n1", "/eu/eu-2/dc-b/rack-1/n5", "/us/us-1/dc-d/rack-1/n7", "/us/us-1/dc-d/rack-1/n8"], "groups": 4, "as_tight": 4, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "orders", "name": "orders-0", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-2", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "carts", "name": "carts-0", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"}]}], "cannot": [
+          {"domain": "/eu/eu-3/dc-c/rack-1/n6", "service": "archive", "name": "archive-0", "loss": "stopped", "why": "the primary is unavailable"}]}
+    - run: batches --format json ../shop/input.yaml --keep data --headroom 1 --level az
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../shop/input.yaml", "level": "az", "keep": "data", "headroom": 1, "partial": false, "domains": 4, "gone_already": 0, "broken_already": 0, "at_least": 1, "proven": true, "batches": [
+          {"domains": ["/eu/eu-1", "/eu/eu-2", "/eu/eu-3"], "groups": 5, "as_tight": 1, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "archive", "name": "archive-0", "left": 2, "needed": 1, "why": "every acknowledged write is on a surviving replica"},
+            {"service": "orders", "name": "orders-0", "left": 3, "needed": 1, "why": "every acknowledged write is on a surviving replica"},
+            {"service": "orders", "name": "orders-1", "left": 3, "needed": 1, "why": "every acknowledged write is on a surviving replica"}]}], "cannot": [
+          {"domain": "/us/us-1", "service": "archive", "name": "archive-0", "loss": "headroom", "why": "archive would survive fewer further failures"}]}
+    - run: batches --format csv ../shop/input.yaml --keep data --headroom 1 --level az
+      exit: 0
+      stdout: |
+        batch,domain,service,name,loss,after_others,why
+        1,/eu/eu-1,,,,,
+        1,/eu/eu-2,,,,,
+        1,/eu/eu-3,,,,,
+        ,/us/us-1,archive,archive-0,headroom,,archive would survive fewer further failures
+
+- name: batches-spread
+  why: a rack is drained at once, which needs brokers that know their racks
+  fixture: batches-spread
+  steps:
+    - run: batches input.yaml
+      exit: 0
+      stdout: |
+        All 6 nodes can be drained, in 3 batches.
+
+          Batch  Nodes      Without a spare
+          1      all of r1  log
+          2      all of r2  log
+          3      all of r3  log
+
+          then:     let the replicas of each batch catch up before the next one
+          assumes:  no rack has more than 1 copy (otherwise, add spread: {node: 1})
+    - run: can input.yaml drain r1
+      exit: 0
+      stdout: |
+        yes: r1 can be drained. log would have no spare.
+
+          Service  Quorum              Then
+          log      2 in sync, needs 2  no spare
+
+          keep up:  r2 and r3
+          assumes:  no rack has more than 1 copy (otherwise, add spread: {node: 1})
+
+- name: batches-text
+  files:
+    no-levels.yaml: |
+      faultline: 1
+      topology: {hall-1: [m1, m2], hall-2: [m3]}
+      services: {kv: {system: etcd, replicas: [m1, m2, m3]}}
+  steps:
+    - run: batches ../../../topologies/example.yaml
+      exit: 0
+      stdout: |
+        13 of 14 nodes can be drained, in 3 batches.
+
+          Batch  Nodes                                Without a spare
+          1      all of a-rack-1, a4, all of          catalogue, orders, carts and
+                 d-rack-1                             billing
+          2      all of dc-b                          catalogue, orders and carts
+          3      all of dc-c                          catalogue, orders and carts
+
+          never:  a3  billing would pause for 2 min
+                  to accept that, add: --pause 2m
+          then:   let the replicas of each batch catch up before the next one
+    - run: batches ../../../topologies/cockroachdb-three-regions.yaml --headroom 1
+      exit: 0
+      stdout: |
+        12 of 18 nodes can be drained, in 3 batches.
+
+          Batch  Nodes                                         Without a spare
+          1      c3, w2, all of us-west1-b, all of us-west1-c  -
+          2      all of us-central1-a, c6                      -
+          3      c4, c5, w1                                    -
+
+          never:  e1, e2, e3, e4, e5 and e6  for any one of them, catalog would survive fewer further failures
+          then:   let the replicas of each batch catch up before the next one
+    - run: batches ../../../topologies/minio-16-drives.yaml --keep reads
+      exit: 0
+      stdout: |
+        All 16 drives can be drained, in 4 batches.
+
+          Batch  Drives          Without a spare
+          1      all of minio-1  objects and archive
+          2      all of minio-2  objects and archive
+          3      all of minio-3  objects and archive
+          4      all of minio-4  objects and archive
+
+          then:  each batch  copy the missed writes of objects: mc admin heal -r ALIAS
+                             copy the missed writes of archive: mc admin heal -r ALIAS
+                             copy the missed writes of sets: mc admin heal -r ALIAS
+                 let the replicas of each batch catch up before the next one
+    - run: batches ../shop/input.yaml --level shared
+      exit: 0
+      stdout: |
+        No shared domain can be drained.
+
+          never:  feed-7  orders would stop
+    - run: batches ../shop/input.yaml --level rack --service orders --after "kill n4"
+      exit: 0
+      stdout: |
+        3 of 5 racks can be drained, in 2 batches.
+
+          Batch  Racks                Without a spare
+          1      dc-b/rack-1          orders
+          2      rack-2, dc-d/rack-1  orders
+
+          never:  dc-a/rack-1 and dc-c/rack-1  for any one of them, orders would stop
+          then:   let the replicas of each batch catch up before the next one
+    - run: batches ../../../topologies/cassandra-two-datacenters.yaml --level dc
+      exit: 0
+      stdout: |
+        No datacenter can be drained.
+
+          never:  eu-west and eu-central  for any one of them, accounts would stop
+    - run: batches ../../../topologies/cassandra-two-datacenters.yaml --level dc --partial
+      exit: 0
+      stdout: |
+        No datacenter can be drained.
+
+          never:  eu-west and eu-central  for any one of them, accounts would stop
+    # without 'levels', the machines are at the lowest level that has domains
+    - run: batches no-levels.yaml
+      exit: 0
+      stdout: |
+        All 3 AZs can be drained, in 3 batches.
+
+          Batch  AZs  Without a spare
+          1      m2   kv
+          2      m3   kv
+          3      m1   kv
+
+          then:  let the replicas of each batch catch up before the next one
+    - run: worst no-levels.yaml --slow 1s
+      exit: 0
+      stdout: |
+        worst: if m1 is 1 s late, 1 shard slows down.
+
+          If slow  Slower shards  By up to
+          m1                   1       2 s
+          m2                   1   78.5 ms
+    # a leader hands over, or its pause is accepted
+    - run: batches ../../../topologies/shop.yaml
+      exit: 0
+      stdout: |
+        All 14 nodes can be drained, in 4 batches.
+
+          Batch  Nodes                   Without a spare
+          1      a4, d1                  sessions and orders
+          2      all of zone-b           config, sessions, orders and carts
+          3      all of zone-c           config, orders and carts
+          4      all of rack-a1, a3, d2  config, sessions, orders and carts
+
+          why:       the plan is cautious, because something is unknown
+          unknown:   orders needs a majority of controllers, which the file lacks
+          find out:  run:
+                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
+                     or add them with the system kraft, and needs: {controllers: freeze}
+                     or, if you know better, add: --assume kafka-controllers
+          first:     batch 4  hand over billing:
+                                stop writes, promote a standby, and let the old primary follow it
+          then:      let the replicas of each batch catch up before the next one
+    - run: batches ../../../topologies/shop.yaml --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../../../topologies/shop.yaml", "level": "node", "keep": "writes", "headroom": 0, "partial": false, "domains": 14, "gone_already": 0, "broken_already": 0, "at_least": 3, "proven": false, "batches": [
+          {"domains": ["/virginia/zone-a/rack-a2/a4", "/ireland/zone-d/rack-d1/d1"], "groups": 4, "as_tight": 4, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "sessions", "name": "sessions", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-3", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-5", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"}]},
+          {"domains": ["/virginia/zone-b/rack-b1/b1", "/virginia/zone-b/rack-b1/b2", "/virginia/zone-b/rack-b2/b3", "/virginia/zone-b/rack-b2/b4"], "groups": 9, "as_tight": 9, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "config", "name": "config", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "sessions", "name": "sessions", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-0", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"}]},
+          {"domains": ["/virginia/zone-c/rack-c1/c1", "/virginia/zone-c/rack-c1/c2", "/virginia/zone-c/rack-c2/c3", "/virginia/zone-c/rack-c2/c4"], "groups": 9, "as_tight": 9, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "config", "name": "config", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-0", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-1", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"}]},
+          {"domains": ["/virginia/zone-a/rack-a1/a1", "/virginia/zone-a/rack-a1/a2", "/virginia/zone-a/rack-a2/a3", "/ireland/zone-d/rack-d1/d2"], "groups": 8, "as_tight": 8, "paused": 0, "pause_s": 0, "tightest": [
+            {"service": "config", "name": "config", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "sessions", "name": "sessions", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
+            {"service": "orders", "name": "orders-0", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"}], "first": [
+            {"service": "billing", "command": "stop writes, promote a standby, and let the old primary follow it"}]}], "cannot": [], "doubts": [
+          {"id": "kafka-controllers", "service": "orders", "text": "orders needs a majority of controllers, which the file lacks", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "add them with the system kraft, and needs: {controllers: freeze}", "decides": true}]}
+    - run: batches ../../../topologies/example.yaml --pause 2m
+      exit: 0
+      stdout: |
+        All 14 nodes can be drained, in 3 batches.
+
+          Batch  Nodes            Writes pause  Without a spare
+          1      all of dc-b, d1             -  catalogue, orders, carts and billing
+          2      all of dc-c                 -  catalogue, orders and carts
+          3      all of dc-a, d2         2 min  catalogue, orders, carts and billing
+
+          then:  let the replicas of each batch catch up before the next one
+    - run: batches ../../../topologies/example.yaml --pause 2m --keep reads
+      exit: 2
+      stderr: |
+        faultline batches: --keep reads accepts any pause; leave out --pause or --keep
+        try 'faultline batches --help'
+    # disruption budgets count
+    - run: batches ../can-kubernetes-budgets/cluster.json ../can-kubernetes-budgets/pdb.json
+      exit: 0
+      stdout: |
+        2 of 4 nodes can be drained, in 1 batch.
+
+          Batch  Nodes   Stops    Without a spare
+          1      w2, w4  wiki.db  -
+
+          why:       the plan is cautious, because something is unknown
+          unknown:   the disruption budget db/web permits only 1 eviction at a time
+          find out:  run: kubectl get poddisruptionbudgets -A
+                     or, if you know better, add: --assume kubernetes-budget-web.db
+          never:     w1  can't tell whether it is safe
+                     w3  the disruption budget db/cart permits no eviction (1 ready, needs 1)
+
+- name: exports-as-files
+  needs: [explorer]
+  fixture: exports-as-files
+  steps:
+    # exports that are named together are one cluster, which starts from what was down
+    - run: check topics.txt brokers.txt
+      exit: 0
+      stdout: |
+        already down: broker-13
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-12 fails
+
+        topics.txt:2:9: warning[FL201] 'orders-0' stops if hall-1 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-13
+          = fix: bring back broker-13
+
+        topics.txt: note[FL098] broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it
+
+        topics.txt:2:9: note[FL422] can't tell whether 'orders-0' survives 'rack'
+          = for: 2 partitions: orders-0 and orders-1
+          = why: the rack of broker-13 is unknown
+          = fix: add their locations to the topology, or import them with --topology
+
+          If one fails  broker       rack
+          kafka-min2    READ-ONLY  ✕ READ-ONLY
+
+          more:  faultline explain FL098 FL422
+
+        can't tell: 1 of 2 requirements is missed (1 in doubt, 1 warning, 2 notes)
+    - run: check topics.txt brokers.txt --after heal
+      exit: 0
+      stdout: |
+        topics.txt brokers.txt: checked after 'heal'
+
+        topics.txt: note[FL098] broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it
+
+        topics.txt:2:9: note[FL422] can't tell whether 'orders-0' survives 'rack'
+          |
+        2 |     Topic: orders   Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11,12
+          |            ^~~~~~
+          = for: 2 partitions: orders-0 and orders-1
+          = why: the rack of broker-13 is unknown
+          = fix: add their locations to the topology, or import them with --topology
+
+          If one fails  broker        rack
+          kafka-min2    pauses 9 s  ? pauses 9 s
+
+          more:  faultline explain FL098 FL422
+
+        can't tell: 1 of 2 requirements is in doubt (2 notes)
+    - run: check topics.txt brokers.txt --after "drain broker-12" --select FL203
+      exit: 1
+      stdout: |
+        already down: broker-13
+        after 'drain broker-12': writes stop for 2 shards
+        worst next failure: writes and reads stop for 1 shard if broker-11 fails
+
+        topics.txt:2:9: error[FL203] 'orders-0' accepts no writes already
+          |
+        2 |     Topic: orders   Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11,12
+          |            ^~~~~~
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back broker-12 and broker-13
+
+          If one fails  broker    rack
+          kafka-min2    DOWN    ✕ DOWN
+
+        failed: 1 of 2 requirements is missed (1 in doubt, 1 other error)
+    # placement files keep their meaning
+    - run: check brokers.txt cluster.yaml topics.txt --quiet
+      exit: 0
+      stdout: |
+        topics.txt:2:9: warning[FL201] 'orders-0' stops if hall-1 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-13
+          = fix: bring back broker-13
+
+        brokers.txt: note[FL098] broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it
+
+        topics.txt:2:9: note[FL422] can't tell whether 'orders-0' survives 'rack'
+          = for: 2 partitions: orders-0 and orders-1
+          = why: the rack of broker-13 is unknown
+          = fix: add their locations to the topology, or import them with --topology
+    - run: batches topics.txt brokers.txt
+      exit: 0
+      stdout: |
+        No broker can be drained.
+
+          already down:  broker-13
+          never:         broker-11, broker-12 and broker-14  for any one of them, kafka-min2 would stop
+    - run: batches topics.txt brokers.txt --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "topics.txt brokers.txt", "now": {"down": ["/unknown/broker-13"], "writes": 0, "reads": 0, "data": 0, "next": {"writes": {"groups": 2, "domain": "/hall-2/broker-12"}}}, "level": "broker", "keep": "writes", "headroom": 0, "partial": false, "domains": 4, "gone_already": 1, "broken_already": 0, "at_least": 0, "proven": true, "batches": [], "cannot": [
+          {"domain": "/hall-1/broker-11", "service": "kafka-min2", "name": "orders-0", "loss": "stopped", "why": "only 1 of the 2 in-sync replicas needed to write is available"},
+          {"domain": "/hall-2/broker-12", "service": "kafka-min2", "name": "orders-0", "loss": "stopped", "why": "only 1 of the 2 in-sync replicas needed to write is available"},
+          {"domain": "/hall-3/broker-14", "service": "kafka-min2", "name": "orders-1", "loss": "stopped", "why": "only 1 of the 2 in-sync replicas needed to write is available"}]}
+    - run: batches topics.txt brokers.txt --format csv
+      exit: 0
+      stdout: |
+        batch,domain,service,name,loss,after_others,why,down
+        ,/unknown/broker-13,,,,,,1
+        ,/hall-1/broker-11,kafka-min2,orders-0,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+        ,/hall-2/broker-12,kafka-min2,orders-0,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+        ,/hall-3/broker-14,kafka-min2,orders-1,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
+    - run: batches topics.txt brokers.txt --fail-on outage --after heal
+      exit: 0
+      stdout: |
+        All 4 brokers can be drained, in 4 batches.
+
+          Batch  Brokers    Without a spare
+          1      broker-13  kafka-min2
+          2      broker-11  kafka-min2
+          3      broker-12  kafka-min2
+          4      broker-14  kafka-min2
+
+          then:  let the replicas of each batch catch up before the next one
+    - run: batches topics.txt brokers.txt --fail-on outage
+      exit: 1
+      stdout: |
+        No broker can be drained.
+
+          already down:  broker-13
+          never:         broker-11, broker-12 and broker-14  for any one of them, kafka-min2 would stop
+    - run: batches topics.txt brokers.txt --fail-on loss
+      exit: 0
+      stdout: |
+        No broker can be drained.
+
+          already down:  broker-13
+          never:         broker-11, broker-12 and broker-14  for any one of them, kafka-min2 would stop
+    - run: suggest topics.txt brokers.txt
+      exit: 0
+      stdout: |
+        fixable: moving 2 replicas meets all requirements.
+
+          Service     Shard     Move                    Across
+          kafka-min2  orders-0  broker-13 to broker-14  unknown to hall-3
+          kafka-min2  orders-1  broker-13 to broker-11  unknown to hall-1
+
+          already down:  broker-13
+    - run: suggest topics.txt brokers.txt --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "topics.txt brokers.txt", "now": {"down": ["/unknown/broker-13"], "writes": 0, "reads": 0, "data": 0, "next": {"writes": {"groups": 2, "domain": "/hall-2/broker-12"}}}, "moves": [
+          {"service": "kafka-min2", "group": "orders-0", "from": "/unknown/broker-13", "to": "/hall-3/broker-14", "down": true},
+          {"service": "kafka-min2", "group": "orders-1", "from": "/unknown/broker-13", "to": "/hall-1/broker-11", "down": true}], "groups": [
+          {"service": "kafka-min2", "name": "orders-0", "moves": 1, "fewest": true},
+          {"service": "kafka-min2", "name": "orders-1", "moves": 1, "fewest": true}], "impossible": []}
+    - run: suggest topics.txt brokers.txt --format csv
+      exit: 0
+      stdout: |
+        service,group,from,to,down
+        kafka-min2,orders-0,/unknown/broker-13,/hall-3/broker-14,1
+        kafka-min2,orders-1,/unknown/broker-13,/hall-1/broker-11,1
+    - run: suggest topics.txt brokers.txt --format kafka
+      exit: 0
+      stdout: |
+        {"version": 1, "partitions": [
+          {"topic": "orders", "partition": 0, "replicas": [11, 12, 14]},
+          {"topic": "orders", "partition": 1, "replicas": [12, 11, 14]}]}
+      stderr: |
+        already down: broker-13
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-12 fails
+    - run: suggest topics.txt brokers.txt --format patch
+      exit: 2
+      stderr: |
+        already down: broker-13
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-12 fails
+        faultline suggest: can't create a patch for exports; use --format yaml
+    - run: whatif --verbose topics.txt brokers.txt drain broker-12
+      exit: 0
+      stdout: |
+        at risk: as found, kafka-min2 has no spare.
+
+          Service                         Quorum              Now       Data  RPO  RTO
+          kafka-min2, 2 of 3 partitions   2 in sync, needs 2  no spare  safe  0    0
+          kafka-min2, partition orders-2  3 in sync, needs 2  running   safe  0    0
+
+          why:  kafka-min2, 2 of 3 partitions  these are orders-0 and orders-1
+                                               2 of 3 replicas are up
+                                               losing one more can cause an outage
+
+        outage: if broker-12 is drained, kafka-min2 stops.
+
+          Service                         Quorum              Now        Data  RPO  RTO        In doubt
+          kafka-min2, 2 of 3 partitions   1 in sync, needs 2  READ-ONLY  safe  0    unbounded  yes
+          kafka-min2, partition orders-2  2 in sync, needs 2  no spare   safe  0    0          yes
+
+          why:       kafka-min2, 2 of 3 partitions   these are orders-0 and orders-1
+                                                     only 1 of the 2 in-sync replicas needed to write is available
+                                                     reads continue
+                     kafka-min2, partition orders-2  2 of 3 replicas are up
+                                                     losing one more can cause an outage
+          unknown:   kafka-min2 needs a majority of controllers, which the exports don't show
+          risk:      if they run on the same machines, the result is worse
+          find out:  run:
+                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
+                     or, if you know better, add: --assume kafka-controllers
+          way out:   kafka-min2, 2 of 3 partitions  bring back broker-12 or broker-13
+                                                    or lower its quorum (new writes have fewer copies)
+      stderr: |
+        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+    - run: whatif topics.txt brokers.txt drain broker-12 --fail-on outage --format json
+      exit: 1
+      stdout: |
+        {"faultline": 1, "file": "topics.txt brokers.txt", "killed": ["/unknown/broker-13"], "drained": ["/hall-2/broker-12"], "cuts": [], "services": [
+          {"name": "kafka-min2", "status": "read-only", "groups": 3, "writes": {"yes": 1, "partial": 0, "no": 2}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null}], "leaders": {"to": [
+           {"domain": "/hall-3/broker-14", "shards": 1}], "votes": 0, "machines": [
+           {"domain": "/hall-3/broker-14", "before": 1, "now": 2}]}, "groups": [
+          {"service": "kafka-min2", "name": "orders-0", "replicas": 3, "live": 1, "leader": "/hall-1/broker-11", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
+          {"service": "kafka-min2", "name": "orders-1", "replicas": 3, "live": 1, "leader": "/hall-3/broker-14", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
+          {"service": "kafka-min2", "name": "orders-2", "replicas": 3, "live": 2, "leader": "/hall-3/broker-14", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "2 of 3 replicas are up; losing one more can cause an outage"}], "assumes": [
+          {"service": "kafka-min2", "text": "a majority of controllers", "fix": "add them with the system kraft, and needs: {controllers: freeze}"}], "doubts": [
+          {"id": "kafka-controllers", "service": "kafka-min2", "text": "kafka-min2 needs a majority of controllers, which the exports don't show", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "", "decides": true},
+          {"id": "unknown-rack", "text": "the rack of broker-13 is unknown", "reading": "location", "fix": "add their locations to the topology, or import them with --topology", "decides": false}], "advice": [
+          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-12"},
+          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-13"},
+          {"service": "kafka-min2", "kind": "change", "actions": "accept kafka-min2", "costs": ["new writes have fewer copies"]}]}
+      stderr: |
+        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+    - run: whatif topics.txt brokers.txt drain broker-12 --fail-on loss --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "topics.txt brokers.txt", "killed": ["/unknown/broker-13"], "drained": ["/hall-2/broker-12"], "cuts": [], "services": [
+          {"name": "kafka-min2", "status": "read-only", "groups": 3, "writes": {"yes": 1, "partial": 0, "no": 2}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null}], "leaders": {"to": [
+           {"domain": "/hall-3/broker-14", "shards": 1}], "votes": 0, "machines": [
+           {"domain": "/hall-3/broker-14", "before": 1, "now": 2}]}, "groups": [
+          {"service": "kafka-min2", "name": "orders-0", "replicas": 3, "live": 1, "leader": "/hall-1/broker-11", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
+          {"service": "kafka-min2", "name": "orders-1", "replicas": 3, "live": 1, "leader": "/hall-3/broker-14", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
+          {"service": "kafka-min2", "name": "orders-2", "replicas": 3, "live": 2, "leader": "/hall-3/broker-14", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "2 of 3 replicas are up; losing one more can cause an outage"}], "assumes": [
+          {"service": "kafka-min2", "text": "a majority of controllers", "fix": "add them with the system kraft, and needs: {controllers: freeze}"}], "doubts": [
+          {"id": "kafka-controllers", "service": "kafka-min2", "text": "kafka-min2 needs a majority of controllers, which the exports don't show", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "", "decides": true},
+          {"id": "unknown-rack", "text": "the rack of broker-13 is unknown", "reading": "location", "fix": "add their locations to the topology, or import them with --topology", "decides": false}], "advice": [
+          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-12"},
+          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-13"},
+          {"service": "kafka-min2", "kind": "change", "actions": "accept kafka-min2", "costs": ["new writes have fewer copies"]}]}
+      stderr: |
+        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+    - run: whatif --verbose topics.txt brokers.txt heal then drain broker-12 --fail-on outage
+      exit: 0
+      stdout: |
+        at risk: if broker-12 is drained, kafka-min2 has no spare.
+
+          Service                   Quorum              Now       Data  RPO  RTO
+          kafka-min2, 3 partitions  2 in sync, needs 2  no spare  safe  0    0
+
+          why:      2 of 3 replicas are up
+                    losing one more can cause an outage
+          assumes:  kafka-min2 keeps a majority of controllers
+                    to check, run:
+                      kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
+    - run: whatif topics.txt brokers.txt kill broker-12 --against "kill broker-14"
+      exit: 0
+      stdout: |
+        different: 'kill broker-13 then kill broker-12' (A) and 'kill broker-13 then kill broker-14' (B) differ for 3 shards.
+
+          Service                            Quorum              Now        Data  RTO
+          kafka-min2, partition orders-1  A  1 in sync, needs 2  READ-ONLY  safe  unbounded
+                                          B  1 in sync, needs 2  READ-ONLY  safe  unbounded
+          kafka-min2, partition orders-0  A  1 in sync, needs 2  READ-ONLY  safe  unbounded
+                                          B  2 in sync, needs 2  no spare   safe  0
+          kafka-min2, partition orders-2  A  2 in sync, needs 2  no spare   safe  9 s
+                                          B  2 in sync, needs 2  no spare   safe  9 s
+
+          leaders:  kafka-min2, partition orders-2  broker-14 in A, broker-11 in B
+      stderr: |
+        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+    - run: worst topics.txt brokers.txt --top 1
+      exit: 0
+      stdout: |
+        worst: if hall-2 fails, 2 of 3 shards stop.
+
+          Level   Failure    Stops                   Data at risk
+          rack    hall-2     2 shards of kafka-min2  -
+          broker  broker-12  2 shards of kafka-min2  -
+
+          leaders:  if hall-1 fails, broker-12 leads 2 shards instead of 1
+          more:     'faultline whatif' shows the causes of each, and how to recover
+      stderr: |
+        already down: broker-13
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-12 fails
+    - run: cuts topics.txt brokers.txt --max 1
+      exit: 0
+      stdout: |
+        6 single points of failure: the failure of rack hall-2 harms 1 service.
+
+          If this fails        Writes stop             Reads stop  Data at risk
+          rack hall-2          2 shards of kafka-min2  -           -
+          broker-12 in hall-2  2 shards of kafka-min2  -           -
+          rack hall-1          1 shard of kafka-min2   -           -
+          rack hall-3          1 shard of kafka-min2   -           -
+          broker-11 in hall-1  1 shard of kafka-min2   -           -
+          broker-14 in hall-3  1 shard of kafka-min2   -           -
+
+          why:  kafka-min2  if broker-14 fails: 1 of 3 replicas left, needs 2
+      stderr: |
+        already down: broker-13
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-12 fails
+    - run: sql topics.txt brokers.txt "SELECT name, status, line FROM grps"
+      exit: 0
+      stdout: |
+        name      status   line
+        --------  -------  ----
+        orders-0  at-risk     -
+        orders-1  at-risk     -
+        orders-2  ok          -
+      stderr: |
+        already down: broker-13
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-12 fails
+    - run: compare cluster.yaml topics.txt brokers.txt
+      exit: 0
+      stdout: |
+        cluster.yaml:
+        Every service survives the failure of any one region.
+
+          Service    Runs in  Survives  RTO  RPO  Latency
+          s        3 regions  1 region  2 s    0    80 ms
+
+          Service  Worst region  If it fails
+          s        a             pauses: detect 1 s + elect 1 s
+
+          assumes:  Raft for s, since no 'system' is set
+                    round trips of 80 ms between regions, as no 'rtt' is set
+          terms:    a service survives if its writes resume automatically
+                    RTO is the time without writes after the worst region failure
+                    RPO is what it can lose: the lag of a copy, or age of a backup
+                    latency is what replication adds to a write
+          source:   recovery times: the file, or else the defaults of each system
+
+        topics.txt brokers.txt:
+        None of your services survives every rack failure.
+
+          Service     Runs in  Survives           RTO  RPO  Latency
+          kafka-min2  4 racks      none  until repair    0   500 us
+
+          Service     Worst rack  If it fails
+          kafka-min2  hall-1      stops: 1 of 3 replicas left, needs 2
+
+          assumes:  round trips of 500 us between racks, as no 'rtt' is set
+          terms:    a service survives if its writes resume automatically
+                    RTO is the time without writes after the worst rack failure
+                    RPO is what it can lose: the lag of a copy, or age of a backup
+                    latency is what replication adds to a write
+      stderr: |
+        already down: broker-13
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-12 fails
+    - run: explain topics.txt brokers.txt
+      exit: 0
+      stdout: |
+        topics.txt brokers.txt: Kafka, from topics.txt and brokers.txt
+
+        Scenario as-found:
+          1. kill broker-13
+
+        Systems:
+          kafka: lab-tested with Kafka 4.4.0
+
+        Assumptions:
+          kafka-min2 (kafka):
+            - a majority of controllers
+            - producers wait for all in-sync replicas, with acks=all: acks is -1 or all
+            - no replica that lacks records becomes leader: unclean.leader.election.enable is false
+            - min.insync.replicas is 2, as in the file
+            - a silent broker is replaced after 9 s: broker.session.timeout.ms is 9000 or missing
+            - the offsets of consumers have three copies: offsets.topic.replication.factor is 3, 4 or missing
+        To check the settings, run these commands:
+          faultline explain topics.txt brokers.txt --commands > ask.sh
+          sh ask.sh > settings.txt
+          faultline check topics.txt brokers.txt settings.txt
+    - run: render topics.txt brokers.txt --size 70x16
+      exit: 0
+      stdout: |2
+         Kafka, from topics.txt and…         Replicas  Map  Shards  Timeline
+          NO SPARE   kafka-min2 has no spare.  broker-13 failed.
+                             hall-1  hall-2  hall-3  unknown✕Up   Now
+         kafka-min2/orders-0 ★       ●       ·       ✕       2/3  no spare
+         kafka-min2/orders-1 ·       ★       ●       ✕       2/3  no spare
+         kafka-min2/orders-2 ●       ●       ★       ·       3/3  running
+         would stop          1       1       1               services
+
+         ★ leader  ● replica  ✕ dead
+
+         ─ Now ────────────────────────────────────── 3 more lines: press 3 ─
+         All services are running.
+         pauses:   kafka-min2, 2 of 3 partitions: 9 s
+         assumes:  a silent broker is replaced after 9 s
+         ─ start › kill broker-13 ───────────────────────────────────────────
+         K kill hall-1   u undo   Enter its shards   Tab next view   ? help
+    - run: render topics.txt brokers.txt --keys S
+      exit: 0
+      stdout: |2
+         Kafka, from topics.txt and brokers.txt        Replicas  Map  Shards  Timeline
+
+          NO SPARE   kafka-min2 has no spare.  broker-13 failed.
+
+          Moves   What should change?
+         Shard     Change
+        >orders-0  move from broker-13 to broker-14
+         orders-1  move from broker-13 to broker-11
+
+         ─ orders-0 ───────────────────────────────────────────────────────────────────
+         orders-0 then meets its requirements.
+
+
+
+
+
+
+
+
+
+
+
+         ─ start › kill broker-13 ─────────────────────────────────────────────────────
+         ↑↓ choose   Enter apply 2 moves   ? help   Esc back
+    - run: diff topics.txt topics.txt
+      exit: 0
+      stdout: |
+        topics.txt has no relevant differences from topics.txt
+      stderr: |
+        faultline: topics.txt: this ignores the state in the exports (down: broker-13)
+    # the placement was imported with the racks of brokers, which one export lacks: nothing has moved
+    - run: diff topics.txt imported.yaml
+      exit: 0
+      stdout: |
+        imported.yaml is better than topics.txt
+
+          New                  Finding
+          note FL422, 2 times  can't tell whether 'orders-0' survives 'rack'
+          note FL420           a dependency of 'kafka-min2' is not checked
+
+          Better      What     Before  Now
+          kafka-min2  survive  -       rack of writes, reads
+          kafka-min2  survive  -       rack of data
+
+          Resolved    Finding
+          note FL093  no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with another file
+          note FL098  1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
+
+          Changed    What         Before  Now
+          broker-11  listed in    -       rack hall-1
+          broker-12  listed in    -       rack hall-2
+          broker-13  listed in    -       rack unknown
+          broker-14  listed in    -       rack hall-3
+          topology   new domains  -       hall-1, hall-2, hall-3 and unknown
+      stderr: |
+        faultline: imported.yaml: this ignores the scenario 'as-found' (down: broker-13)
+    - run: diff imported.yaml topics.txt
+      exit: 1
+      stdout: |
+        topics.txt is worse than imported.yaml
+
+          Worse       What     Before                 Now
+          kafka-min2  survive  rack of writes, reads  -
+          kafka-min2  survive  rack of data           -
+
+          New         Finding
+          note FL093  no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with another file
+          note FL098  1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
+
+          Resolved             Finding
+          note FL422, 2 times  can't tell whether 'orders-0' survives 'rack'
+          note FL420           a dependency of 'kafka-min2' is not checked
+
+          Changed    What             Before                              Now
+          broker-11  listed in        rack hall-1                         -
+          broker-12  listed in        rack hall-2                         -
+          broker-14  listed in        rack hall-3                         -
+          broker-13  listed in        rack unknown                        -
+          topology   removed domains  hall-1, hall-2, hall-3 and unknown  -
+      stderr: |
+        faultline: topics.txt: this ignores the state in the exports (down: broker-13)
+    # what can't be combined
+    - run: worst topics.txt cluster.yaml
+      exit: 2
+      stderr: |
+        faultline worst: 'cluster.yaml' is a placement file; only exports can be combined
+    - run: worst cluster.yaml topics.txt
+      exit: 2
+      stderr: |
+        faultline worst: only one file can be given
+        try 'faultline worst --help'
+    - run: worst topics.txt nowhere.txt
+      exit: 3
+      stderr: |
+        faultline: cannot read 'nowhere.txt': No such file or directory
+    - run: whatif topics.txt nowhere.txt drain broker-12
+      exit: 3
+      stderr: |
+        faultline: cannot read 'nowhere.txt': No such file or directory
+    - run: can topics.txt nowhere.txt drain broker-12
+      exit: 3
+      stderr: |
+        faultline: cannot read 'nowhere.txt': No such file or directory
+    # the command to use without a terminal has all files
+    - run: explore topics.txt brokers.txt
+      exit: 2
+      stderr: |
+        faultline: the explorer needs a terminal; without one, use: faultline check topics.txt brokers.txt

@@ -1,0 +1,627 @@
+- name: check-file-name-like-a-command
+  files:
+    ::error::x.yaml: |
+      faultline: 1
+      topology: {a: {}}
+      services: {s: {groups: {g: [b]}}}
+  steps:
+    - run: check ::error::x.yaml
+      exit: 1
+      stdout: |
+        ./::error::x.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+
+          more:  faultline explain FL030
+
+        failed: 1 error
+    - run: check --format json ::error::x.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "::error::x.yaml", "diagnostics": [
+            {"code": "FL030", "severity": "error", "line": 3, "column": 29, "message": "no domain is named 'b'", "hint": "add it to the topology, which has 'a'"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+    - run: whatif ::error::x.yaml
+      exit: 1
+      stdout: |
+        ./::error::x.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+
+          more:  faultline explain FL030
+
+        failed: 1 error
+    - run: check .
+      exit: 1
+      stdout: |
+        ./::error::x.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+
+          more:  faultline explain FL030
+
+        failed: 1 error
+
+- name: check-hostile-text
+  why: values that say what no terminal, log or CI may hear; every output format
+  files:
+    input.yaml: |
+      faultline: 1
+      title: "a\e]52;c;aGk=\a\r\n::error::forged\u202E\u200B\x9b"
+      topology:
+        "a\e[31m": {}
+        "b\n::error::x": {}
+        "c\u202Ed": {}
+        "e\u200Bf": {}
+        "g\x85h": {}
+        "i/j": {}
+        ok: {}
+      services:
+        "s\r": {groups: {"g\x9b31m": [ok]}}
+        t: {system: "no\e[2Jsuch", groups: {g: ["o\u2066k"]}}
+      "un\e[1mknown": 1
+  steps:
+    - run: check input.yaml
+      exit: 1
+      stdout: |
+        input.yaml:4:3: error[FL025] the domain's name 'a\x1b[31m' contains a control character
+          |
+        4 |   "a\e[31m": {}
+          |   ^~~~~~~~~
+
+        input.yaml:5:3: error[FL025] the domain's name 'b\x0a::error::x' contains a control character
+          |
+        5 |   "b\n::error::x": {}
+          |   ^~~~~~~~~~~~~~~
+
+        input.yaml:6:3: error[FL025] the domain's name 'c<U+202E>d' contains a bidirectional control character
+          |
+        6 |   "c\u202Ed": {}
+          |   ^~~~~~~~~~
+
+        input.yaml:7:3: error[FL025] the domain's name 'e<U+200B>f' contains an invisible character
+          |
+        7 |   "e\u200Bf": {}
+          |   ^~~~~~~~~~
+
+        input.yaml:8:3: error[FL025] the domain's name 'g\x85h' contains a control character
+          |
+        8 |   "g\x85h": {}
+          |   ^~~~~~~~
+
+        input.yaml:9:3: error[FL025] the domain's name 'i/j' contains a slash
+          |
+        9 |   "i/j": {}
+          |   ^~~~~
+
+        input.yaml:12:3: error[FL025] the service's name 's\x0d' contains a control character
+           |
+        12 |   "s\r": {groups: {"g\x9b31m": [ok]}}
+           |   ^~~~~
+
+        input.yaml:12:20: error[FL025] the group's name 'g\x9b31m' contains a control character
+           |
+        12 |   "s\r": {groups: {"g\x9b31m": [ok]}}
+           |                    ^~~~~~~~~~
+
+        input.yaml:13:15: error[FL050] unknown system 'no\x1b[2Jsuch'
+           |
+        13 |   t: {system: "no\e[2Jsuch", groups: {g: ["o\u2066k"]}}
+           |               ^~~~~~~~~~~~~
+           = note: stateless: it has no data, and any one instance is enough, as with web servers
+                   raft: more than half of its members must be up, as with etcd
+                   primary-standby: one server accepts writes, and a person promotes a standby
+                   primary-backup: a single server, which is restored from a backup
+                   regional-service: a provider runs it in the zones of a region, as with SQS
+                   external: a provider runs it outside of your domains, as with Stripe
+           = fix: choose the system that works like yours; 'faultline systems' lists all
+
+        input.yaml:13:43: error[FL030] no domain is named 'o<U+2066>k'; did you mean 'ok'?
+           |
+        13 |   t: {system: "no\e[2Jsuch", groups: {g: ["o\u2066k"]}}
+           |                                           ^~~~~~~~~~
+
+        input.yaml:14:1: error[FL020] unknown key 'un\x1b[1mknown'
+           |
+        14 | "un\e[1mknown": 1
+           | ^~~~~~~~~~~~~~
+           = fix: indent it, if it belongs to 'services' above
+
+          more:  faultline explain FL020 FL025 FL030 FL050
+
+        failed: 11 errors
+    - run: check --format json input.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "input.yaml", "diagnostics": [
+            {"code": "FL025", "severity": "error", "line": 4, "column": 3, "message": "the domain's name 'a\\x1b[31m' contains a control character"},
+            {"code": "FL025", "severity": "error", "line": 5, "column": 3, "message": "the domain's name 'b\\x0a::error::x' contains a control character"},
+            {"code": "FL025", "severity": "error", "line": 6, "column": 3, "message": "the domain's name 'c<U+202E>d' contains a bidirectional control character"},
+            {"code": "FL025", "severity": "error", "line": 7, "column": 3, "message": "the domain's name 'e<U+200B>f' contains an invisible character"},
+            {"code": "FL025", "severity": "error", "line": 8, "column": 3, "message": "the domain's name 'g\\x85h' contains a control character"},
+            {"code": "FL025", "severity": "error", "line": 9, "column": 3, "message": "the domain's name 'i/j' contains a slash"},
+            {"code": "FL025", "severity": "error", "line": 12, "column": 3, "message": "the service's name 's\\x0d' contains a control character"},
+            {"code": "FL025", "severity": "error", "line": 12, "column": 20, "message": "the group's name 'g\\x9b31m' contains a control character"},
+            {"code": "FL050", "severity": "error", "line": 13, "column": 15, "message": "unknown system 'no\\x1b[2Jsuch'", "details": ["stateless: it has no data, and any one instance is enough, as with web servers", "raft: more than half of its members must be up, as with etcd", "primary-standby: one server accepts writes, and a person promotes a standby", "primary-backup: a single server, which is restored from a backup", "regional-service: a provider runs it in the zones of a region, as with SQS", "external: a provider runs it outside of your domains, as with Stripe"], "hint": "choose the system that works like yours; 'faultline systems' lists all"},
+            {"code": "FL030", "severity": "error", "line": 13, "column": 43, "message": "no domain is named 'o<U+2066>k'; did you mean 'ok'?"},
+            {"code": "FL020", "severity": "error", "line": 14, "column": 1, "message": "unknown key 'un\\x1b[1mknown'", "hint": "indent it, if it belongs to 'services' above"}], "services": []}], "summary": {"errors": 11, "warnings": 0, "notes": 0}}
+    - run: whatif input.yaml
+      exit: 1
+      stdout: |
+        input.yaml:4:3: error[FL025] the domain's name 'a\x1b[31m' contains a control character
+          |
+        4 |   "a\e[31m": {}
+          |   ^~~~~~~~~
+
+        input.yaml:5:3: error[FL025] the domain's name 'b\x0a::error::x' contains a control character
+          |
+        5 |   "b\n::error::x": {}
+          |   ^~~~~~~~~~~~~~~
+
+        input.yaml:6:3: error[FL025] the domain's name 'c<U+202E>d' contains a bidirectional control character
+          |
+        6 |   "c\u202Ed": {}
+          |   ^~~~~~~~~~
+
+        input.yaml:7:3: error[FL025] the domain's name 'e<U+200B>f' contains an invisible character
+          |
+        7 |   "e\u200Bf": {}
+          |   ^~~~~~~~~~
+
+        input.yaml:8:3: error[FL025] the domain's name 'g\x85h' contains a control character
+          |
+        8 |   "g\x85h": {}
+          |   ^~~~~~~~
+
+        input.yaml:9:3: error[FL025] the domain's name 'i/j' contains a slash
+          |
+        9 |   "i/j": {}
+          |   ^~~~~
+
+        input.yaml:12:3: error[FL025] the service's name 's\x0d' contains a control character
+           |
+        12 |   "s\r": {groups: {"g\x9b31m": [ok]}}
+           |   ^~~~~
+
+        input.yaml:12:20: error[FL025] the group's name 'g\x9b31m' contains a control character
+           |
+        12 |   "s\r": {groups: {"g\x9b31m": [ok]}}
+           |                    ^~~~~~~~~~
+
+        input.yaml:13:15: error[FL050] unknown system 'no\x1b[2Jsuch'
+           |
+        13 |   t: {system: "no\e[2Jsuch", groups: {g: ["o\u2066k"]}}
+           |               ^~~~~~~~~~~~~
+           = note: stateless: it has no data, and any one instance is enough, as with web servers
+                   raft: more than half of its members must be up, as with etcd
+                   primary-standby: one server accepts writes, and a person promotes a standby
+                   primary-backup: a single server, which is restored from a backup
+                   regional-service: a provider runs it in the zones of a region, as with SQS
+                   external: a provider runs it outside of your domains, as with Stripe
+           = fix: choose the system that works like yours; 'faultline systems' lists all
+
+        input.yaml:13:43: error[FL030] no domain is named 'o<U+2066>k'; did you mean 'ok'?
+           |
+        13 |   t: {system: "no\e[2Jsuch", groups: {g: ["o\u2066k"]}}
+           |                                           ^~~~~~~~~~
+
+        input.yaml:14:1: error[FL020] unknown key 'un\x1b[1mknown'
+           |
+        14 | "un\e[1mknown": 1
+           | ^~~~~~~~~~~~~~
+           = fix: indent it, if it belongs to 'services' above
+
+          more:  faultline explain FL020 FL025 FL030 FL050
+
+        failed: 11 errors
+
+- name: check-hostile-title
+  files:
+    input.yaml: |
+      faultline: 1
+      title: "\e]0;owned\a\r\n::error::forged\u202E\u200B\x9b31m"
+      levels: [node]
+      topology: [a, b, c]
+      shared: {f: {kind: "po\e[31mwer\n::error::x", members: [a]}}
+      services: {s: {replicas: [a, b, c]}}
+  steps:
+    - run: whatif --verbose input.yaml
+      exit: 0
+      stdout: |
+        ok: with everything up, s keeps running.
+
+          Service  Quorum         Now      Data  RPO  RTO
+          s        3 up, needs 2  running  safe  0    0
+
+          assumes:  Raft for s, since no 'system' is set
+    - run: whatif --format json input.yaml
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "input.yaml", "killed": [], "drained": [], "cuts": [], "services": [
+          {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+          {"service": "s", "name": "s", "replicas": 3, "live": 3, "leader": "/a", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
+    - run: render input.yaml --size 120x14 --ascii
+      exit: 0
+      stdout: |2
+         \x1b]0;owned\x07\x0d\x0a::error::forged<U+202E><U+200B>\x9b31m (simulation)           Replicas  Map  Shards  Timeline
+          ALL SERVICES UP
+                    >a<           b            c            Quorum         Now              Data             If a fails
+         s           L            R            R            3 up, needs 2  running          safe             no spare
+         would stop  0            0            0            services if that node fails
+         shared      f (po\x1b[31mwer\x0a::error::x)
+
+         L leader  R replica
+
+         - If a fails ---------------------------------------------------------------------------------------------------------
+         s would have no spare.
+
+         - Nothing real is touched. -------------------------------------------------------------------------------------------
+         arrows choose   K kill a   Enter its shards   Tab next view   D shut it down   w worst failures   ? help   q quit
+
+- name: check-names-like-commands
+  why: allowed names, but no output is a command for GitHub or Azure
+  files:
+    azure.yaml: |
+      faultline: 1
+      topology: {a: [n1], b: [n2]}
+      services:
+        '##vso[task.complete]x': {survive: [az], replicas: [n1, n2]}
+    input.yaml: |
+      faultline: 1
+      title: "::error::title"
+      about: |
+        ::error::about
+        It has ##[error]x and ##vso[task.complete]y.
+      levels: ["::debug::level"]
+      topology: ["::error::a", "::error::b", "##[error]c"]
+      services:
+        "::add-mask::s":
+          survive: [2 ::debug::level]
+          replicas: ["::error::a", "::error::b", "##[error]c"]
+      scenarios:
+        "::error::s":
+          - kill ::error::a
+  steps:
+    - run: check input.yaml
+      exit: 1
+      stdout: |
+        input.yaml:10:15: error[FL201] '::add-mask::s' stops if ::error::a and ::error::b fail
+        input.yaml:10:15: error[FL202] '::add-mask::s' loses recent writes if ::error::a and ::error::b fail
+           |
+        10 |     survive: [2 ::debug::level]
+           |               ^~~~~~~~~~~~~~~~
+           = why: it has 1 of 3 replicas left, and needs 2 to write
+                  the 2 replicas there can acknowledge a write before the others have it
+           = lacks: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas
+
+          If one fails   ::debug::level
+          :\x3aadd-mask::s  pauses 2 s
+
+          missed:   ::add-mask::s  survive 2 ::debug::level: stops with ::error::a and ::error::b
+          assumes:  for ::add-mask::s, the system is raft, which needs a majority, since 'system' is not set
+
+        failed: 1 requirement is missed
+    - run: check --format github azure.yaml
+      exit: 1
+      stdout: |
+        ::error file=check-names-like-commands/azure.yaml,line=4,endLine=4,col=39,endColumn=41,title=FL201 a service does not survive a required failure::check-names-like-commands/azure.yaml:4:39: FL201 '##vso\x5btask.complete]x' stops if az a fails%0Ait has 1 of 2 replicas left, and needs 2 to write%0Alacks: a third AZ for ##vso\x5btask.complete]x, to add a replica
+        ::notice file=check-names-like-commands/azure.yaml,line=4,endLine=4,col=3,endColumn=26,title=FL401 an even number of voters::check-names-like-commands/azure.yaml:4:3: FL401 '##vso\x5btask.complete]x' has an even number of voters%0A2 voters tolerate no more failures than 1%0Ait has no 'system', so it counts as a Raft group%0Afix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address
+        1 error, 1 note in 1 file
+    - run: check --format json input.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "input.yaml", "diagnostics": [
+            {"code": "FL201", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' stops if ::error::a and ::error::b fail", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
+              {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]},
+            {"code": "FL202", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' loses recent writes if ::error::a and ::error::b fail", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
+              {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]}], "services": [
+            {"name": "::add-mask::s", "groups": 1, "tolerance": {"writes": {"::debug::level": 1}, "reads": {"::debug::level": 1}, "data": {"::debug::level": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 0}}
+    - run: check --format junit input.yaml
+      exit: 1
+      stdout: |
+        <?xml version="1.0" encoding="UTF-8"?>
+        <testsuites name="faultline check" tests="3" failures="2" errors="0" skipped="0">
+          <testsuite name="check-names-like-commands/input.yaml" tests="3" failures="2" errors="0" skipped="0" file="check-names-like-commands/input.yaml">
+            <testcase classname="check-names-like-commands/input" name="the file loads" file="check-names-like-commands/input.yaml" line="1"/>
+            <testcase classname="check-names-like-commands/input" name="FL201 ::add-mask::s: survive 2 ::debug::level" file="check-names-like-commands/input.yaml" line="10">
+              <failure message="&apos;::add-mask::s&apos; stops if ::error::a and ::error::b fail" type="FL201">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; stops if ::error::a and ::error::b fail
+        it has 1 of 3 replicas left, and needs 2 to write
+        lacks: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
+            </testcase>
+            <testcase classname="check-names-like-commands/input" name="FL202 ::add-mask::s: survive 2 ::debug::level" file="check-names-like-commands/input.yaml" line="10">
+              <failure message="&apos;::add-mask::s&apos; loses recent writes if ::error::a and ::error::b fail" type="FL202">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; loses recent writes if ::error::a and ::error::b fail
+        the 2 replicas there can acknowledge a write before the others have it
+        lacks: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
+            </testcase>
+          </testsuite>
+        </testsuites>
+    - run: whatif --verbose input.yaml kill ::error::a
+      exit: 0
+      stdout: |
+        at risk: if ::error::a fails, ::add-mask::s has no spare.
+
+          Service          Quorum         Now       Data  RPO  RTO
+          '::add-mask::s'  2 up, needs 2  no spare  safe  0    2 s
+
+          why:      2 of 3 replicas are up
+                    losing one more can cause an outage
+          pauses:   2 s
+                    detect 1 s + elect 1 s
+          assumes:  Raft for ::add-mask::s, since no 'system' is set
+    - run: whatif input.yaml kill "##[error]d"
+      exit: 2
+      stderr: |
+        faultline whatif: no domain is named '##\x5berror]d'; did you mean '##\x5berror]c'?
+    - run: explain input.yaml
+      exit: 0
+      stdout: |
+        input.yaml: ::error::title
+
+        :\x3aerror::about It has ##\x5berror]x and ##vso\x5btask.complete]y.
+
+        Scenario ::error::s:
+          1. kill ::error::a
+
+          assumes:  Raft for ::add-mask::s, since no 'system' is set
+    - run: latency input.yaml
+      exit: 0
+      stdout: |
+        latency: replication adds at most 80 ms to a write, in '::add-mask::s'.
+
+          Service          Write   Read  A write waits for  Round trip
+          '::add-mask::s'  80 ms  80 ms  a quorum           ::debug::level ::error::a to
+                                                            :\x3aerror::b
+
+          not checked:  the time for clients, processing and dependencies
+          assumes:      Raft for ::add-mask::s, since no 'system' is set
+                        round trips of 80 ms between ::debug::levels, as no 'rtt' is set
+    - run: lesson --notes input.yaml
+      exit: 2
+      stderr: |
+        faultline lesson: 'input.yaml' has no 'lesson' section; see 'man 5 faultline'
+    - run: diff input.yaml ../../../topologies/active-passive.yaml
+      exit: 0
+      stdout: |
+        ../../../topologies/active-passive.yaml has no service in common with input.yaml
+
+          Changed        What             Before                                 Now
+          shop-db        new service      -                                      1 shard
+          :\x3aadd-mask::s  removed service  1 shard                                -
+          topology       removed domains  ::error::a, ::error::b and ##\x5berror]c  -
+          topology       new domains      -                                      us-east-1, eu-west-1 and vault
+    - run: render --ascii input.yaml
+      exit: 0
+      stdout: |2
+         :\x3aerror::title (simulation)                   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   1 requirement is missed.
+
+                         >::error::a<::error::b ##\x5berror]c Quorum         If it fails
+         :\x3aadd-mask::s !  L          R          R          3 up, needs 2  no spare
+         would stop       0          0          0          services
+
+         L leader  R replica  ! weak spot
+
+         - If ::error::a fails --------------------------------------------------------
+         :\x3aadd-mask::s would have no spare.
+         ! ::add-mask::s must survive any 2 ::debug::levels, but misses that.
+
+
+
+
+
+
+
+
+
+         - Nothing real is touched. The file has 1 scenario: press o. -----------------
+         arrows choose   K kill ::error::a   S fix   M move   Tab view   ? help   q quit
+    - run: sql input.yaml "SELECT name, word FROM domains"
+      exit: 0
+      stdout: |
+        name        word
+        ----------  ----------
+        -           /
+        :\x3aerror::a  ::error::a
+        :\x3aerror::b  ::error::b
+        ##\x5berror]c  ##\x5berror]c
+    - run: sql input.yaml "SELECT name, word FROM domains WHERE name LIKE ':%'" --format csv
+      exit: 0
+      stdout: |
+        name,word
+        "::error::a","::error::a"
+        "::error::b","::error::b"
+    - run: sql input.yaml "SELECT name, word FROM domains WHERE name LIKE '##%'" --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "input.yaml", "columns": ["name", "word"], "rows": [
+          {"name": "##\u005berror]c", "word": "##\u005berror]c"}], "complete": true}
+
+- name: check-quoted-file-name
+  why: the recommended command is quoted for the shell
+  files:
+    my file.yaml: |
+      faultline: 1
+      topology:
+        eu: {a: {dc-a: {rack-a: [n1, n2]}}, b: {dc-b: {rack-b: [n3]}}}
+      services:
+        orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
+    it's.yaml: |
+      faultline: 1
+      topology:
+        eu: {a: {dc-a: {rack-a: [n1, n2]}}, b: {dc-b: {rack-b: [n3]}}}
+      services:
+        orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
+    $HOME.yaml: |
+      faultline: 1
+      topology:
+        eu: {a: {dc-a: {rack-a: [n1, n2]}}, b: {dc-b: {rack-b: [n3]}}}
+      services:
+        orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
+  steps:
+    - run: check 'my file.yaml'
+      exit: 1
+      stdout: |
+        my file.yaml:5:36: error[FL201] 'orders' stops if az a fails
+        my file.yaml:5:36: error[FL202] 'orders' loses recent writes if az a fails
+          |
+        5 |   orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
+          |                                    ^~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 the 2 replicas there can acknowledge a write before the others have it
+          = lacks: a third AZ for orders, to move 1 replica
+
+          If one fails  node        rack  dc      az    region
+          orders        pauses 2 s  DOWN  DOWN  ✕ DOWN  DOWN, data offline
+
+        failed: 1 requirement is missed
+    - run: check "it's.yaml"
+      exit: 1
+      stdout: |
+        it's.yaml:5:36: error[FL201] 'orders' stops if az a fails
+        it's.yaml:5:36: error[FL202] 'orders' loses recent writes if az a fails
+          |
+        5 |   orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
+          |                                    ^~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 the 2 replicas there can acknowledge a write before the others have it
+          = lacks: a third AZ for orders, to move 1 replica
+
+          If one fails  node        rack  dc      az    region
+          orders        pauses 2 s  DOWN  DOWN  ✕ DOWN  DOWN, data offline
+
+        failed: 1 requirement is missed
+    - run: check '$HOME.yaml'
+      exit: 1
+      stdout: |
+        ./$HOME.yaml:5:36: error[FL201] 'orders' stops if az a fails
+        ./$HOME.yaml:5:36: error[FL202] 'orders' loses recent writes if az a fails
+          |
+        5 |   orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
+          |                                    ^~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 the 2 replicas there can acknowledge a write before the others have it
+          = lacks: a third AZ for orders, to move 1 replica
+
+          If one fails  node        rack  dc      az    region
+          orders        pauses 2 s  DOWN  DOWN  ✕ DOWN  DOWN, data offline
+
+        failed: 1 requirement is missed
+
+- name: check-wide-names
+  files:
+    input.yaml: |
+      faultline: 1
+      levels: [地域, 機械]
+      topology: {東京: [一, 二], 大阪: [三]}
+      services:
+        注文:
+          survive: [地域]
+          groups: {群: [一, 二, 三]}
+    unknown.yaml: |
+      faultline: 1
+      levels: [機械]
+      topology: [一, 二]
+      services: {注文: {groups: {群: [一, 二, 四]}}}
+  steps:
+    - run: check input.yaml
+      exit: 1
+      stdout: |
+        input.yaml:6:15: error[FL201] '群' stops if 東京 fails
+        input.yaml:6:15: error[FL202] '群' loses recent writes if 東京 fails
+          |
+        6 |     survive: [地域]
+          |               ^~~~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 the 2 replicas there can acknowledge a write before the others have it
+          = lacks: a third 地域 for 注文, to move 1 replica
+
+          If one fails  機械          地域
+          注文          pauses 2 s  ✕ DOWN
+
+          assumes:  for 注文, the system is raft, which needs a majority, since 'system' is not set
+
+        failed: 1 requirement is missed
+    - run: check unknown.yaml
+      exit: 1
+      stdout: |
+        unknown.yaml:4:36: error[FL030] no domain is named '四'
+          |
+        4 | services: {注文: {groups: {群: [一, 二, 四]}}}
+          |                                         ^~
+          = fix: add it to the topology, which has '一', '二'
+
+          more:  faultline explain FL030
+
+        failed: 1 error
+    - run: check --format json input.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "input.yaml", "diagnostics": [
+            {"code": "FL201", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' stops if 東京 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third 地域 for 注文, to move 1 replica", "advice": [
+              {"kind": "lacks", "lacks": {"service": "注文", "level": "地域", "count": 1, "replicas": 0, "moves": 1}}]},
+            {"code": "FL202", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' loses recent writes if 東京 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third 地域 for 注文, to move 1 replica", "advice": [
+              {"kind": "lacks", "lacks": {"service": "注文", "level": "地域", "count": 1, "replicas": 0, "moves": 1}}]}], "services": [
+            {"name": "注文", "groups": 1, "tolerance": {"writes": {"地域": 0, "機械": 1}, "reads": {"地域": 0, "機械": 1}, "data": {"地域": 0, "機械": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 0}}
+    - run: whatif --verbose input.yaml kill 東京
+      exit: 0
+      stdout: |
+        outage: if 東京 fails, 注文 stops.
+
+          Service  Quorum         Now   Data             RPO        RTO
+          注文     1 up, needs 2  DOWN  may lose writes  unbounded  unbounded
+
+          why:      only 1 of the 2 replicas needed to read or write is available
+                    recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+          way out:  bring back 東京
+                    or force a quorum on 三, if possible (loses recent writes)
+          assumes:  Raft for 注文, since no 'system' is set
+                    set 'system' to what it runs, or to stateless for an app
+          more:     'faultline revive' has the recovery plan and its precautions
+
+- name: long-name
+  why: the limit of YAML for keys
+  files:
+    block.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1]
+      services:
+        xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx: {replicas: [n1]}
+    flow.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1]
+      services: {xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx: {replicas: [n1]}}
+  steps:
+    - run: check block.yaml
+      exit: 1
+      stdout: |
+        block.yaml:5:1103: error[FL001] a name has more than 1,024 characters
+          |
+        5 | ...xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx: {replicas: [n1]}
+          |                                                    ^
+
+          more:  faultline explain FL001
+
+        failed: 1 error
+    - run: check flow.yaml
+      exit: 1
+      stdout: |
+        flow.yaml:4:1112: error[FL001] a name has more than 1,024 characters
+          |
+        4 | ...xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx: {replicas: [n1]}}
+          |                                                    ^
+
+          more:  faultline explain FL001
+
+        failed: 1 error

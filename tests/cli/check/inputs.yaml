@@ -1,0 +1,825 @@
+- name: check-directory
+  why: in byte order, but possible parts of other files last; one of a link to a directory above, hidden ones passed over
+  fixture: check-directory
+  steps:
+    - shell: ln -s .. files/a/loop
+    - run: check files
+      exit: 1
+      stdout: |
+        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+        files/b.yml: no requirements are set. No single failure stops a service.
+
+        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+
+          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
+          more:         faultline explain FL030
+
+        failed: 1 error (3 files checked, 2 without requirements)
+    - run: check files/ --fail-on note
+      exit: 1
+      stdout: |
+        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+        files/b.yml: no requirements are set. No single failure stops a service.
+
+        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+
+          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
+          more:         faultline explain FL030
+
+        failed: 1 error (3 files checked, 2 without requirements)
+    - run: check --format json files
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "files/a/deep/z.yaml", "diagnostics": [], "services": [
+            {"name": "s", "groups": 1, "tolerance": {"writes": {"dc": 1, "node": 1}, "reads": {"dc": 1, "node": 1}, "data": {"dc": 1, "node": 1}}}]},
+          {"file": "files/b.yml", "diagnostics": [], "services": [
+            {"name": "s", "groups": 1, "tolerance": {"writes": {"dc": 1, "node": 1}, "reads": {"dc": 1, "node": 1}, "data": {"dc": 1, "node": 1}}}]},
+          {"file": "files/kubernetes.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []},
+          {"file": "files/template.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []},
+          {"file": "files/a/broken.yaml", "diagnostics": [
+            {"code": "FL030", "severity": "error", "line": 3, "column": 29, "message": "no domain is named 'b'", "hint": "add it to the topology, which has 'a'"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+    - run: check files files/b.yml
+      exit: 1
+      stdout: |
+        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+        files/b.yml: no requirements are set. No single failure stops a service.
+
+        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+
+          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
+          more:         faultline explain FL030
+
+        failed: 1 error (3 files checked, 2 without requirements)
+    - run: check files --quiet
+      exit: 1
+      stdout: |
+        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+    - run: check files --tolerance
+      exit: 1
+      stdout: |
+        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+        files/a/deep/z.yaml: failure tolerance (simultaneous failures of any domains at a level)
+          Service  dc  node
+          s         1     1
+
+        files/b.yml: no requirements are set. No single failure stops a service.
+
+        files/b.yml: failure tolerance (simultaneous failures of any domains at a level)
+          Service  dc  node
+          s         1     1
+
+        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
+          |
+        3 | services: {s: {groups: {g: [b]}}}
+          |                             ^
+          = fix: add it to the topology, which has 'a'
+
+          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
+          more:         faultline explain FL030
+
+        failed: 1 error (3 files checked, 2 without requirements)
+    - run: check files/a/deep/z.yaml files/a/deep --quiet
+      exit: 0
+      stdout: ''
+
+- name: check-empty-directory
+  fixture: check-empty-directory
+  steps:
+    - run: check nothing
+      exit: 0
+      stdout: |
+        no files checked
+      stderr: |
+        faultline: no *.yaml or *.yml files in 'nothing'
+    - run: check --format json nothing
+      exit: 0
+      stdout: |
+        {"faultline": 1, "files": [], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
+      stderr: |
+        faultline: no *.yaml or *.yml files in 'nothing'
+    # exports are checked only if they are named
+    - run: check ../exports-with-all-up
+      exit: 0
+      stdout: |
+        no files checked
+      stderr: |
+        faultline: no *.yaml or *.yml files in '../exports-with-all-up'; to check the exports in it, name them: faultline check ../exports-with-all-up/*
+
+- name: check-foreign-by-hand
+  fixture: check-foreign-by-hand
+  steps:
+    - run: check input.yaml
+      exit: 1
+      stdout: |
+        input.yaml: error[FL004] this is a Kubernetes manifest (ConfigMap), not a placement file
+          = fix: 'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json
+
+          more:  faultline explain FL004
+
+        failed: 1 error
+    - run: check --format json input.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "input.yaml", "diagnostics": [
+            {"code": "FL004", "severity": "error", "message": "this is a Kubernetes manifest (ConfigMap), not a placement file", "hint": "'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+    - run: whatif input.yaml
+      exit: 1
+      stdout: |
+        input.yaml: error[FL004] this is a Kubernetes manifest (ConfigMap), not a placement file
+          = fix: 'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json
+
+          more:  faultline explain FL004
+
+        failed: 1 error
+
+- name: check-foreign-in-pre-commit
+  fixture: check-foreign-in-pre-commit
+  env: {PRE_COMMIT: '1'}
+  steps:
+    - run: check ../check-foreign-by-hand/input.yaml
+      exit: 0
+      stdout: ''
+    - run: check ../check-foreign-by-hand/input.yaml ../one-group/input.yaml
+      exit: 0
+      stdout: ''
+    - run: check --format json ../check-foreign-by-hand/input.yaml
+      exit: 0
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "../check-foreign-by-hand/input.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []}], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
+    # hidden files of other tools are not worth a note, but hidden placements are checked
+    - run: check .other-tool.yaml ./.github/build.yml .github/placement.yaml
+      exit: 0
+      stdout: ''
+
+- name: check-if-ours
+  fixture: check-if-ours
+  steps:
+    - run: check --if-ours template.yaml ../one-group/input.yaml
+      exit: 0
+      stdout: ''
+    - run: check --if-ours template.yaml --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "template.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []}], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
+    - run: check --if-ours ../one-group/input.yaml
+      exit: 0
+      stdout: ''
+    # what is meant by name is still read
+    - run: check template.yaml
+      exit: 1
+      stdout: |
+        template.yaml:2:1: error[FL001] '{{' begins an expression of a template
+          |
+        2 | {{- if .Values.enabled }}
+          | ^~
+          = fix: check the file that is made of the template
+
+          more:  faultline explain FL001
+
+        failed: 1 error
+    # options behind the "--" of a hook are files
+    - run: check -- --fail-on=warning ../one-group/input.yaml
+      exit: 3
+      stdout: |
+        ../one-group/input.yaml: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+        incomplete: no requirements are set
+      stderr: |
+        faultline: cannot read '--fail-on=warning': No such file or directory; options go before '--'
+    - run: check -- no-such.yaml
+      exit: 3
+      stderr: |
+        faultline: cannot read 'no-such.yaml': No such file or directory
+
+- name: check-ignore-file
+  files:
+    input.yaml: |
+      # faultline:ignore-file FL401, FL406 -- four is what the contract says; one region is all there is
+      # faultline:ignore-file FL405
+      faultline: 1
+      levels: [region, node]
+      topology: {us: [n1, n2, n3, n4]}
+      services:
+        kv:
+          survive: [region]
+          groups:
+            kv-0: [n1, n2, n3, n4]
+            kv-1: [n1, n2, n3, n4]       # faultline:ignore FL201 -- not there
+      # faultline:ignore-file FL204 -- nothing is needed
+  steps:
+    - run: check input.yaml
+      exit: 1
+      stdout: |
+        input.yaml:8:15: error[FL201] 'kv-0' stops if us fails
+        input.yaml:8:15: error[FL202] 'kv-0' loses its data if us fails
+          = for: 2 shards: kv-0 and kv-1
+          = why: it has all its replicas there
+          = lacks: 2 more regions for kv
+
+        input.yaml:2:1: note[FL413] ignore comment has no effect: no reason given
+          |
+        2 | # faultline:ignore-file FL405
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+          = fix: add a reason: '-- reason'
+
+        input.yaml:11:36: note[FL414] unused ignore comment: there is no FL201 on line 11
+           |
+        11 |       kv-1: [n1, n2, n3, n4]       # faultline:ignore FL201 -- not there
+           |                                    ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+           = fix: remove FL201 from the comment
+
+        input.yaml:12:1: note[FL414] unused ignore comment: there is no FL204 in this file
+           |
+        12 | # faultline:ignore-file FL204 -- nothing is needed
+           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+           = fix: remove FL204 from the comment
+
+          If one fails  node          region
+          kv            pauses 2 s  ✕ DOWN, data offline
+
+          assumes:  for kv, the system is raft, which needs a majority, since 'system' is not set
+          more:     faultline explain FL413 FL414
+
+        failed: 1 requirement is missed (3 notes, 2 suppressed)
+    - run: check --format json input.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "input.yaml", "diagnostics": [
+            {"code": "FL413", "severity": "note", "line": 2, "column": 1, "message": "ignore comment has no effect: no reason given", "hint": "add a reason: '-- reason'"},
+            {"code": "FL201", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-0", "domains": ["/us"], "message": "'kv-0' stops if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
+              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
+            {"code": "FL201", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-1", "domains": ["/us"], "message": "'kv-1' stops if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
+              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
+            {"code": "FL202", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-0", "domains": ["/us"], "message": "'kv-0' loses its data if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
+              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
+            {"code": "FL202", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-1", "domains": ["/us"], "message": "'kv-1' loses its data if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
+              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
+            {"code": "FL414", "severity": "note", "line": 11, "column": 36, "message": "unused ignore comment: there is no FL201 on line 11", "hint": "remove FL201 from the comment"},
+            {"code": "FL414", "severity": "note", "line": 12, "column": 1, "message": "unused ignore comment: there is no FL204 in this file", "hint": "remove FL204 from the comment"}], "suppressed": [
+            {"code": "FL406", "severity": "note", "line": 5, "column": 12, "message": "us is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels", "reason": "four is what the contract says; one region is all there is"},
+            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "kv", "group": "kv-0", "message": "'kv-0' has an even number of voters", "details": ["4 voters tolerate no more failures than 3", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address", "reason": "four is what the contract says; one region is all there is"},
+            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "kv", "group": "kv-1", "message": "'kv-1' has an even number of voters", "details": ["4 voters tolerate no more failures than 3", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address", "reason": "four is what the contract says; one region is all there is"}], "services": [
+            {"name": "kv", "groups": 2, "tolerance": {"writes": {"region": 0, "node": 1}, "reads": {"region": 0, "node": 1}, "data": {"region": 0, "node": 2}}}]}], "summary": {"errors": 4, "warnings": 0, "notes": 3, "suppressed": 3}}
+
+- name: check-include
+  fixture: check-include
+  steps:
+    - run: check all.yaml
+      exit: 1
+      stdout: |
+        services/orders.yaml:4:15: error[FL201] 'orders' stops if us-east-1a fails
+        services/orders.yaml:4:15: error[FL202] 'orders' loses recent writes if us-east-1a fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = lacks: a third AZ for orders, to move 1 replica
+
+        services/orders.yaml:4:15: error[FL204] 'orders' stops if us-east-1a fails
+          = why: it needs db
+                 db has 1 of 3 replicas left, and needs 2 to write
+          = lacks: a third AZ for db, to move 1 replica
+
+        services/db.yaml:7:10: error[FL302] 'db' pauses 2 s if n1 fails
+          = why: 'rto' allows 1 s
+                 the pause is detect 1 s + elect 1 s
+          = fix: to accept the risk, set 'rto: 2s' for db
+
+        topology.yaml:4:3: note[FL406] us-east-1 is the only region
+          |
+        4 |   us-east-1:
+          |   ^~~~~~~~~
+          = why: nothing in it can survive its failure
+          = fix: add another region to the topology
+          = or: require only narrower levels
+
+        services/orders.yaml:3:3: note[FL501] far: 0 has a far one
+        services/db.yaml:4:3: note[FL501] far: 1 has a far one
+          |
+        3 |   orders:
+          |   ^
+
+        services/db.yaml:7:35: note[FL413] ignore comment has no effect: no reason given
+          |
+        7 |     rto: 1s                       # faultline:ignore FL302
+          |                                   ^~~~~~~~~~~~~~~~~~~~~~~~
+          = fix: add a reason: '-- reason'
+
+          If one fails    node          az    region
+          orders          pauses 2 s  ✕ DOWN  DOWN, data offline
+          db            ✕ pauses 2 s    DOWN  DOWN, data offline
+
+          assumes:  for orders and db, the system is raft, which needs a majority, since 'system' is not set
+          more:     faultline explain FL406 FL413 FL501
+
+        failed: 2 of 4 requirements are missed (4 notes, 1 suppressed)
+    # what two files find in one that both include is told once; JSON tells it of each
+    - run: check --format gcc all.yaml topology.yaml
+      exit: 1
+      stdout: |
+        topology.yaml:4:3: note: us-east-1 is the only region [FL406]
+        services/orders.yaml:3:3: note: far: 0 has a far one [FL501]
+        services/orders.yaml:4:15: error: 'orders' stops if us-east-1a fails [FL201]
+        services/orders.yaml:4:15: error: 'orders' loses recent writes if us-east-1a fails [FL202]
+        services/orders.yaml:4:15: error: 'orders' stops if us-east-1a fails [FL204]
+        services/db.yaml:4:3: note: far: 1 has a far one [FL501]
+        services/db.yaml:7:10: error: 'db' pauses 2 s if n1 fails [FL302]
+        services/db.yaml:7:35: note: ignore comment has no effect: no reason given [FL413]
+    - run: check --format json all.yaml topology.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "all.yaml", "diagnostics": [
+            {"code": "FL406", "severity": "note", "file": "topology.yaml", "line": 4, "column": 3, "message": "us-east-1 is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
+            {"code": "FL501", "severity": "note", "file": "services/orders.yaml", "line": 3, "column": 3, "rule": "far", "service": "orders", "group": "orders", "message": "far: 0 has a far one"},
+            {"code": "FL201", "severity": "error", "file": "services/orders.yaml", "line": 4, "column": 15, "service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"], "message": "'orders' stops if us-east-1a fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third AZ for orders, to move 1 replica", "advice": [
+              {"kind": "lacks", "lacks": {"service": "orders", "level": "az", "count": 1, "inside": "/us-east-1", "replicas": 0, "moves": 1}}]},
+            {"code": "FL202", "severity": "error", "file": "services/orders.yaml", "line": 4, "column": 15, "service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"], "message": "'orders' loses recent writes if us-east-1a fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third AZ for orders, to move 1 replica", "advice": [
+              {"kind": "lacks", "lacks": {"service": "orders", "level": "az", "count": 1, "inside": "/us-east-1", "replicas": 0, "moves": 1}}]},
+            {"code": "FL204", "severity": "error", "file": "services/orders.yaml", "line": 4, "column": 15, "service": "orders", "domains": ["/us-east-1/us-east-1a"], "message": "'orders' stops if us-east-1a fails", "details": ["it needs db", "db has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third AZ for db, to move 1 replica", "advice": [
+              {"kind": "lacks", "lacks": {"service": "db", "level": "az", "count": 1, "inside": "/us-east-1", "replicas": 0, "moves": 1}}]},
+            {"code": "FL501", "severity": "note", "file": "services/db.yaml", "line": 4, "column": 3, "rule": "far", "service": "db", "group": "db", "message": "far: 1 has a far one"},
+            {"code": "FL302", "severity": "error", "file": "services/db.yaml", "line": 7, "column": 10, "service": "db", "group": "db", "domains": ["/us-east-1/us-east-1a/n1"], "message": "'db' pauses 2 s if n1 fails", "details": ["'rto' allows 1 s", "the pause is detect 1 s + elect 1 s"], "hint": "to accept the risk, set 'rto: 2s' for db", "advice": [
+              {"kind": "accept", "edits": [
+                {"do": "set", "service": "db", "key": "rto", "value": "2s"}]}]},
+            {"code": "FL413", "severity": "note", "file": "services/db.yaml", "line": 7, "column": 35, "message": "ignore comment has no effect: no reason given", "hint": "add a reason: '-- reason'"}], "suppressed": [
+            {"code": "FL407", "severity": "note", "file": "services/db.yaml", "line": 4, "column": 3, "service": "db", "group": "db", "message": "'db' spans only two AZs", "details": ["losing one of them stops writes"], "reason": "two zones are all there are"}], "services": [
+            {"name": "orders", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 0, "node": 1}}},
+            {"name": "db", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 0, "node": 1}}}]},
+          {"file": "topology.yaml", "diagnostics": [], "services": []}], "summary": {"errors": 4, "warnings": 0, "notes": 4, "suppressed": 1}}
+    - run: check --format github --quiet all.yaml
+      exit: 1
+      stdout: |
+        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL201 a service does not survive a required failure::check-include/services/orders.yaml:4:15: FL201 'orders' stops if us-east-1a fails%0Ait has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for orders, to move 1 replica
+        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL202 acknowledged writes can be lost in a required failure::check-include/services/orders.yaml:4:15: FL202 'orders' loses recent writes if us-east-1a fails%0Athe 2 replicas there can acknowledge a write before the others have it%0Alacks: a third AZ for orders, to move 1 replica
+        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL204 a dependency does not survive a required failure::check-include/services/orders.yaml:4:15: FL204 'orders' stops if us-east-1a fails%0Ait needs db%0Adb has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for db, to move 1 replica
+        ::error file=check-include/services/db.yaml,line=7,endLine=7,col=10,endColumn=12,title=FL302 recovery takes longer than the RTO target::check-include/services/db.yaml:7:10: FL302 'db' pauses 2 s if n1 fails%0A'rto' allows 1 s%0Athe pause is detect 1 s + elect 1 s%0Afix: to accept the risk, set 'rto: 2s' for db
+        ::notice file=check-include/topology.yaml,line=4,endLine=4,col=3,endColumn=12,title=FL406 a level with a single domain::check-include/topology.yaml:4:3: FL406 us-east-1 is the only region%0Anothing in it can survive its failure%0Afix: add another region to the topology%0Aor: require only narrower levels
+        ::notice file=check-include/services/orders.yaml,line=3,endLine=3,col=3,endColumn=4,title=FL501 a custom rule matched::check-include/services/orders.yaml:3:3: FL501 far: 0 has a far one
+        ::notice file=check-include/services/db.yaml,line=4,endLine=4,col=3,endColumn=4,title=FL501 a custom rule matched::check-include/services/db.yaml:4:3: FL501 far: 1 has a far one
+        ::notice file=check-include/services/db.yaml,line=7,endLine=7,col=35,endColumn=59,title=FL413 an ignore comment that has no effect::check-include/services/db.yaml:7:35: FL413 ignore comment has no effect: no reason given%0Afix: add a reason: '-- reason'
+    - run: check --format gitlab all.yaml
+      exit: 1
+      stdout: |
+        [
+         {"description": "FL406: us-east-1 is the only region", "check_name": "FL406", "fingerprint": "cacf072dab4027c7ade9dc408f824a8a5f5fd27aa9f5b741bb655c0ceb4a36e7", "severity": "info", "location": {"path": "check-include/topology.yaml", "lines": {"begin": 4}}},
+         {"description": "FL501: far: 0 has a far one", "check_name": "FL501", "fingerprint": "7d63b26f13f3ae62934d0cfabfcd844eb88e6ce96b6191592435409818bb359e", "severity": "info", "location": {"path": "check-include/services/orders.yaml", "lines": {"begin": 3}}},
+         {"description": "FL201: 'orders' stops if us-east-1a fails", "check_name": "FL201", "fingerprint": "da565315713755bfdf0c15ca536c6683a811a2bea988e79a6146e6c470c9c75a", "severity": "major", "location": {"path": "check-include/services/orders.yaml", "lines": {"begin": 4}}},
+         {"description": "FL202: 'orders' loses recent writes if us-east-1a fails", "check_name": "FL202", "fingerprint": "e2dbe81add047de9b76d6ace80850c1b10e52bb6a342a75dc1063dd2401e873a", "severity": "major", "location": {"path": "check-include/services/orders.yaml", "lines": {"begin": 4}}},
+         {"description": "FL204: 'orders' stops if us-east-1a fails", "check_name": "FL204", "fingerprint": "03af3ff4715ba13cec35766f659c90545ca5d8048724db358145723494211111", "severity": "major", "location": {"path": "check-include/services/orders.yaml", "lines": {"begin": 4}}},
+         {"description": "FL501: far: 1 has a far one", "check_name": "FL501", "fingerprint": "33f08f80932ac8597d7d65b8f3b94873e05e9b618e7ff3203518b1b7170f7728", "severity": "info", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 4}}},
+         {"description": "FL302: 'db' pauses 2 s if n1 fails", "check_name": "FL302", "fingerprint": "0de00306e29431da10eb5e78c2d2942c4330f297b38e9aa5a0c891067aefd1df", "severity": "major", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 7}}},
+         {"description": "FL413: ignore comment has no effect: no reason given", "check_name": "FL413", "fingerprint": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5", "severity": "info", "location": {"path": "check-include/services/db.yaml", "lines": {"begin": 7}}}]
+    - run: check --format sarif all.yaml
+      exit: 1
+      stdout: |
+        {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
+          {"columnKind": "unicodeCodePoints", "results": [
+            {"ruleId": "FL406", "ruleIndex": 0, "level": "note", "message": {"text": "us-east-1 is the only region\nnothing in it can survive its failure\nfix: add another region to the topology\nor: require only narrower levels"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/topology.yaml"}, "region": {"startLine": 4, "startColumn": 3, "endLine": 4, "endColumn": 12}}}], "partialFingerprints": {"faultlineFinding/v1": "cacf072dab4027c7ade9dc408f824a8a5f5fd27aa9f5b741bb655c0ceb4a36e7"}},
+            {"ruleId": "FL501", "ruleIndex": 1, "level": "note", "message": {"text": "far: 0 has a far one"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 3, "startColumn": 3, "endLine": 3, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "7d63b26f13f3ae62934d0cfabfcd844eb88e6ce96b6191592435409818bb359e"}, "properties": {"service": "orders", "group": "orders"}},
+            {"ruleId": "FL201", "ruleIndex": 2, "level": "error", "message": {"text": "'orders' stops if us-east-1a fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for orders, to move 1 replica"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 4, "startColumn": 15, "endLine": 4, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "da565315713755bfdf0c15ca536c6683a811a2bea988e79a6146e6c470c9c75a"}, "properties": {"service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"]}},
+            {"ruleId": "FL202", "ruleIndex": 3, "level": "error", "message": {"text": "'orders' loses recent writes if us-east-1a fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders, to move 1 replica"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 4, "startColumn": 15, "endLine": 4, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "e2dbe81add047de9b76d6ace80850c1b10e52bb6a342a75dc1063dd2401e873a"}, "properties": {"service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"]}},
+            {"ruleId": "FL204", "ruleIndex": 4, "level": "error", "message": {"text": "'orders' stops if us-east-1a fails\nit needs db\ndb has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for db, to move 1 replica"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 4, "startColumn": 15, "endLine": 4, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "03af3ff4715ba13cec35766f659c90545ca5d8048724db358145723494211111"}, "properties": {"service": "orders", "domains": ["/us-east-1/us-east-1a"]}},
+            {"ruleId": "FL501", "ruleIndex": 1, "level": "note", "message": {"text": "far: 1 has a far one"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 4, "startColumn": 3, "endLine": 4, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "33f08f80932ac8597d7d65b8f3b94873e05e9b618e7ff3203518b1b7170f7728"}, "properties": {"service": "db", "group": "db"}},
+            {"ruleId": "FL302", "ruleIndex": 5, "level": "error", "message": {"text": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nfix: to accept the risk, set 'rto: 2s' for db"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 10, "endLine": 7, "endColumn": 12}}}], "partialFingerprints": {"faultlineFinding/v1": "0de00306e29431da10eb5e78c2d2942c4330f297b38e9aa5a0c891067aefd1df"}, "properties": {"service": "db", "group": "db", "domains": ["/us-east-1/us-east-1a/n1"]}},
+            {"ruleId": "FL413", "ruleIndex": 6, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
+              {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 35, "endLine": 7, "endColumn": 59}}}], "partialFingerprints": {"faultlineFinding/v1": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5"}}], "tool": {"driver": {"name": "faultline", "version": "0.3.0", "semanticVersion": "0.3.0", "rules": [
+              {"id": "FL406", "name": "LevelWithSingleDomain", "shortDescription": {"text": "a level with a single domain"}, "fullDescription": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a 'survive' or 'spread' refers to it or a wider one."}, "help": {"text": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a 'survive' or 'spread' refers to it or a wider one.\n\nFor example:\n\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level.", "markdown": "The whole topology is inside a single domain at this level, so no placement can survive its failure. Reported once for each level, and only if a 'survive' or 'spread' refers to it or a wider one.\n\nFor example:\n\n```yaml\ntopology:\n  us-east-1: …   # the only region\nservices:\n  orders: {survive: [region], …}\n```\n\nWhat to do: If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add another domain at this level."}, "helpUri": "https://example.org/docs/reference/codes.md#fl406", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}},
+              {"id": "FL501", "name": "CustomRuleMatched", "shortDescription": {"text": "a custom rule matched"}, "fullDescription": {"text": "The file defines custom rules as SQL queries, and every row returned is a finding with the severity set in the rule. The finding starts with the rule's name. It is reported at the shard or service given in the column 'grp' or 'service', or at the rule itself."}, "help": {"text": "The file defines custom rules as SQL queries, and every row returned is a finding with the severity set in the rule. The finding starts with the rule's name. It is reported at the shard or service given in the column 'grp' or 'service', or at the rule itself.\n\nFor example:\n\nrules:\n  no-leader-in-b:\n    sql: \"SELECT grp, az FROM replicas WHERE leader AND az = '/us/b'\"\n    message: \"it leads from {az}\"\n\nWhat to do: See the message, which was written by the author of the rule.", "markdown": "The file defines custom rules as SQL queries, and every row returned is a finding with the severity set in the rule. The finding starts with the rule's name. It is reported at the shard or service given in the column 'grp' or 'service', or at the rule itself.\n\nFor example:\n\n```yaml\nrules:\n  no-leader-in-b:\n    sql: \"SELECT grp, az FROM replicas WHERE leader AND az = '/us/b'\"\n    message: \"it leads from {az}\"\n```\n\nWhat to do: See the message, which was written by the author of the rule."}, "helpUri": "https://example.org/docs/reference/codes.md#fl501", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["own-rules"]}},
+              {"id": "FL201", "name": "ServiceDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a service does not survive a required failure"}, "fullDescription": {"text": "The service must survive the failure listed in 'survive', but at least one such failure makes a shard unavailable for writes or reads. The finding names the domains and the reason."}, "help": {"text": "The service must survive the failure listed in 'survive', but at least one such failure makes a shard unavailable for writes or reads. The finding names the domains and the reason.\n\nFor example:\n\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover or require only what stays available.", "markdown": "The service must survive the failure listed in 'survive', but at least one such failure makes a shard unavailable for writes or reads. The finding names the domains and the reason.\n\nFor example:\n\n```yaml\nsurvive: [az]\nshards:\n  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes\n```\n\nWhat to do: Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a standby needs manual promotion, enable automatic failover or require only what stays available."}, "helpUri": "https://example.org/docs/reference/codes.md#fl201", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
+              {"id": "FL202", "name": "AcknowledgedWritesCanBeLostInRequiredFailure", "shortDescription": {"text": "acknowledged writes can be lost in a required failure"}, "fullDescription": {"text": "The service must keep its data in the failure listed in 'survive', but the failed domains can hold the only copies of acknowledged writes. The failure is assumed to be permanent."}, "help": {"text": "The service must keep its data in the failure listed in 'survive', but the failed domains can hold the only copies of acknowledged writes. The failure is assumed to be permanent.\n\nFor example:\n\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync') or spread them over more domains. Standbys and learners replicate asynchronously, so they can lack the last writes.", "markdown": "The service must keep its data in the failure listed in 'survive', but the failed domains can hold the only copies of acknowledged writes. The failure is assumed to be permanent.\n\nFor example:\n\n```yaml\nwrite: 1\nsurvive: {data: [node]}   # a write acknowledged by one node is lost with it\n```\n\nWhat to do: Require more replicas to acknowledge writes ('ack', 'write', 'min_insync') or spread them over more domains. Standbys and learners replicate asynchronously, so they can lack the last writes."}, "helpUri": "https://example.org/docs/reference/codes.md#fl202", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
+              {"id": "FL204", "name": "DependencyDoesNotSurviveRequiredFailure", "shortDescription": {"text": "a dependency does not survive a required failure"}, "fullDescription": {"text": "The service itself would stay available, but one of its dependencies ('needs') fails and takes it down. A list, as in 'needs: [db]', passes on what fails: writes stop with writes, and reads with reads. With 'down', everything stops when the dependency is unreadable; with 'read-only', writes stop when it accepts none; with 'freeze', a shard stops when its leader is lost at the same time and can't be replaced."}, "help": {"text": "The service itself would stay available, but one of its dependencies ('needs') fails and takes it down. A list, as in 'needs: [db]', passes on what fails: writes stop with writes, and reads with reads. With 'down', everything stops when the dependency is unreadable; with 'read-only', writes stop when it accepts none; with 'freeze', a shard stops when its leader is lost at the same time and can't be replaced.\n\nFor example:\n\napp:\n  needs: [db]\n  survive: [az]\ndb:\n  replicas: [a/n1, a/n2, b/n1]   # az a stops it\n\nWhat to do: Make the dependency survive the same failure, or weaken it: 'down' needs the other service only for reads, 'read-only' only for writes, and 'freeze', for services that only coordinate this one, only to elect leaders.", "markdown": "The service itself would stay available, but one of its dependencies ('needs') fails and takes it down. A list, as in 'needs: [db]', passes on what fails: writes stop with writes, and reads with reads. With 'down', everything stops when the dependency is unreadable; with 'read-only', writes stop when it accepts none; with 'freeze', a shard stops when its leader is lost at the same time and can't be replaced.\n\nFor example:\n\n```yaml\napp:\n  needs: [db]\n  survive: [az]\ndb:\n  replicas: [a/n1, a/n2, b/n1]   # az a stops it\n```\n\nWhat to do: Make the dependency survive the same failure, or weaken it: 'down' needs the other service only for reads, 'read-only' only for writes, and 'freeze', for services that only coordinate this one, only to elect leaders."}, "helpUri": "https://example.org/docs/reference/codes.md#fl204", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["survivability"]}},
+              {"id": "FL302", "name": "RecoveryTakesLongerThanRTOTarget", "shortDescription": {"text": "recovery takes longer than the RTO target"}, "fullDescription": {"text": "In a failure listed in 'survive', a shard takes longer than 'rto' to accept writes again, or does not recover automatically."}, "help": {"text": "In a failure listed in 'survive', a shard takes longer than 'rto' to accept writes again, or does not recover automatically.\n\nFor example:\n\nrto: 30s\ndetect: 10s\nelect: 5s\nreroute: 60s\n\nWhat to do: Shorten failure detection, reroute clients faster (for example with a shorter TTL), or enable automatic failover.", "markdown": "In a failure listed in 'survive', a shard takes longer than 'rto' to accept writes again, or does not recover automatically.\n\nFor example:\n\n```yaml\nrto: 30s\ndetect: 10s\nelect: 5s\nreroute: 60s\n```\n\nWhat to do: Shorten failure detection, reroute clients faster (for example with a shorter TTL), or enable automatic failover."}, "helpUri": "https://example.org/docs/reference/codes.md#fl302", "defaultConfiguration": {"level": "error"}, "properties": {"tags": ["targets"]}},
+              {"id": "FL413", "name": "IgnoreCommentThatHasNoEffect", "shortDescription": {"text": "an ignore comment that has no effect"}, "fullDescription": {"text": "An ignore comment is invalid: it has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. A comment after a value applies to its line, a comment on its own line to the next line, and 'faultline:ignore-file' to the whole file."}, "help": {"text": "An ignore comment is invalid: it has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. A comment after a value applies to its line, a comment on its own line to the next line, and 'faultline:ignore-file' to the whole file.\n\nFor example:\n\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'. Separate several codes with commas.", "markdown": "An ignore comment is invalid: it has no reason, no code, an unknown code, or the code of a file error (FL0xx), which can't be ignored. A comment after a value applies to its line, a comment on its own line to the next line, and 'faultline:ignore-file' to the whole file.\n\nFor example:\n\n```yaml\nsurvive: [az]   # faultline:ignore FL201      (no reason)\n```\n\nWhat to do: Use the form '# faultline:ignore FL201 -- third zone planned for May'. Separate several codes with commas."}, "helpUri": "https://example.org/docs/reference/codes.md#fl413", "defaultConfiguration": {"level": "note"}, "properties": {"tags": ["advice"]}}]}}, "invocations": [
+            {"executionSuccessful": true, "toolExecutionNotifications": []}]}]}
+    - run: check --format junit all.yaml
+      exit: 1
+      stdout: |
+        <?xml version="1.0" encoding="UTF-8"?>
+        <testsuites name="faultline check" tests="12" failures="4" errors="0" skipped="1">
+          <testsuite name="check-include/all.yaml" tests="12" failures="4" errors="0" skipped="1" file="check-include/all.yaml">
+            <testcase classname="check-include/all" name="the file loads" file="check-include/all.yaml" line="1"/>
+            <testcase classname="check-include/all" name="db: spread region at most 3" file="check-include/services/db.yaml" line="8"/>
+            <testcase classname="check-include/all" name="db: survive node" file="check-include/services/db.yaml" line="5"/>
+            <testcase classname="check-include/all" name="FL406" file="check-include/topology.yaml" line="4">
+              <system-out>check-include/topology.yaml:4:3: note: us-east-1 is the only region
+        nothing in it can survive its failure
+        fix: add another region to the topology
+        or: require only narrower levels</system-out>
+            </testcase>
+            <testcase classname="check-include/all" name="FL501 orders" file="check-include/services/orders.yaml" line="3">
+              <system-out>check-include/services/orders.yaml:3:3: note: far: 0 has a far one</system-out>
+            </testcase>
+            <testcase classname="check-include/all" name="FL201 orders: survive az" file="check-include/services/orders.yaml" line="4">
+              <failure message="&apos;orders&apos; stops if us-east-1a fails" type="FL201">check-include/services/orders.yaml:4:15: error: &apos;orders&apos; stops if us-east-1a fails
+        it has 1 of 3 replicas left, and needs 2 to write
+        lacks: a third AZ for orders, to move 1 replica</failure>
+            </testcase>
+            <testcase classname="check-include/all" name="FL202 orders: survive az" file="check-include/services/orders.yaml" line="4">
+              <failure message="&apos;orders&apos; loses recent writes if us-east-1a fails" type="FL202">check-include/services/orders.yaml:4:15: error: &apos;orders&apos; loses recent writes if us-east-1a fails
+        the 2 replicas there can acknowledge a write before the others have it
+        lacks: a third AZ for orders, to move 1 replica</failure>
+            </testcase>
+            <testcase classname="check-include/all" name="FL204 orders: survive az" file="check-include/services/orders.yaml" line="4">
+              <failure message="&apos;orders&apos; stops if us-east-1a fails" type="FL204">check-include/services/orders.yaml:4:15: error: &apos;orders&apos; stops if us-east-1a fails
+        it needs db
+        db has 1 of 3 replicas left, and needs 2 to write
+        lacks: a third AZ for db, to move 1 replica</failure>
+            </testcase>
+            <testcase classname="check-include/all" name="FL501 db" file="check-include/services/db.yaml" line="4">
+              <system-out>check-include/services/db.yaml:4:3: note: far: 1 has a far one</system-out>
+            </testcase>
+            <testcase classname="check-include/all" name="FL302 db: rto 1 s" file="check-include/services/db.yaml" line="7">
+              <failure message="&apos;db&apos; pauses 2 s if n1 fails" type="FL302">check-include/services/db.yaml:7:10: error: &apos;db&apos; pauses 2 s if n1 fails
+        &apos;rto&apos; allows 1 s
+        the pause is detect 1 s + elect 1 s
+        fix: to accept the risk, set &apos;rto: 2s&apos; for db</failure>
+            </testcase>
+            <testcase classname="check-include/all" name="FL413" file="check-include/services/db.yaml" line="7">
+              <system-out>check-include/services/db.yaml:7:35: note: ignore comment has no effect: no reason given
+        fix: add a reason: &apos;-- reason&apos;</system-out>
+            </testcase>
+            <testcase classname="check-include/all" name="FL407 db" file="check-include/services/db.yaml" line="4">
+              <skipped message="two zones are all there are"/>
+            </testcase>
+          </testsuite>
+        </testsuites>
+    - run: check --format checkstyle all.yaml
+      exit: 1
+      stdout: |
+        <?xml version="1.0" encoding="UTF-8"?>
+        <checkstyle version="8.0">
+          <file name="all.yaml">
+          </file>
+          <file name="topology.yaml">
+            <error line="4" column="3" severity="info" message="us-east-1 is the only region" source="faultline.FL406"/>
+          </file>
+          <file name="services/orders.yaml">
+            <error line="3" column="3" severity="info" message="far: 0 has a far one" source="faultline.FL501"/>
+            <error line="4" column="15" severity="error" message="&apos;orders&apos; stops if us-east-1a fails" source="faultline.FL201"/>
+            <error line="4" column="15" severity="error" message="&apos;orders&apos; loses recent writes if us-east-1a fails" source="faultline.FL202"/>
+            <error line="4" column="15" severity="error" message="&apos;orders&apos; stops if us-east-1a fails" source="faultline.FL204"/>
+          </file>
+          <file name="services/db.yaml">
+            <error line="4" column="3" severity="info" message="far: 1 has a far one" source="faultline.FL501"/>
+            <error line="7" column="10" severity="error" message="&apos;db&apos; pauses 2 s if n1 fails" source="faultline.FL302"/>
+            <error line="7" column="35" severity="info" message="ignore comment has no effect: no reason given" source="faultline.FL413"/>
+          </file>
+        </checkstyle>
+    - run: check --format rdjson all.yaml
+      exit: 1
+      stdout: |
+        {"source": {"name": "faultline"}, "diagnostics": [
+          {"message": "us-east-1 is the only region\nnothing in it can survive its failure\nfix: add another region to the topology\nor: require only narrower levels", "location": {"path": "topology.yaml", "range": {"start": {"line": 4, "column": 3}, "end": {"line": 4, "column": 12}}}, "severity": "INFO", "code": {"value": "FL406"}},
+          {"message": "far: 0 has a far one", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 3, "column": 3}, "end": {"line": 3, "column": 4}}}, "severity": "INFO", "code": {"value": "FL501"}},
+          {"message": "'orders' stops if us-east-1a fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for orders, to move 1 replica", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL201"}},
+          {"message": "'orders' loses recent writes if us-east-1a fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders, to move 1 replica", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL202"}},
+          {"message": "'orders' stops if us-east-1a fails\nit needs db\ndb has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for db, to move 1 replica", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL204"}},
+          {"message": "far: 1 has a far one", "location": {"path": "services/db.yaml", "range": {"start": {"line": 4, "column": 3}, "end": {"line": 4, "column": 4}}}, "severity": "INFO", "code": {"value": "FL501"}},
+          {"message": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nfix: to accept the risk, set 'rto: 2s' for db", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 10}, "end": {"line": 7, "column": 12}}}, "severity": "ERROR", "code": {"value": "FL302"}},
+          {"message": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 35}, "end": {"line": 7, "column": 59}}}, "severity": "INFO", "code": {"value": "FL413"}}]}
+    # errors stand in their own file, and show where the other one is
+    - run: check twice.yaml
+      exit: 1
+      stdout: |
+        twice.yaml:3:12: error[FL026] duplicate key 'us-east-1'
+          |
+        3 | topology: {us-east-1: {us-east-1a: [n9]}}
+          |            ^~~~~~~~~
+          --> topology.yaml:4:3
+          |
+        4 |   us-east-1:
+          |   --------- first occurrence
+
+        twice.yaml:5:3: error[FL026] duplicate key 'db'
+          |
+        5 |   db: {replicas: [n1]}
+          |   ^~
+          --> services/db.yaml:4:3
+          |
+        4 |   db:
+          |   -- first occurrence
+
+          more:  faultline explain FL026
+
+        failed: 2 errors
+    - run: check circle.yaml
+      exit: 1
+      stdout: |
+        circle.yaml:2:26: error[FL081] 'circle.yaml' includes this file, or is this file
+          |
+        2 | include: [topology.yaml, circle.yaml, /etc/passwd, nosuch.yaml]
+          |                          ^~~~~~~~~~~
+
+        circle.yaml:2:39: error[FL080] '/etc/passwd' can't be included: paths are relative to the including file
+          |
+        2 | include: [topology.yaml, circle.yaml, /etc/passwd, nosuch.yaml]
+          |                                       ^~~~~~~~~~~
+
+        circle.yaml:2:52: error[FL080] 'nosuch.yaml' can't be included: No such file or directory
+          |
+        2 | include: [topology.yaml, circle.yaml, /etc/passwd, nosuch.yaml]
+          |                                                    ^~~~~~~~~~~
+
+          more:  faultline explain FL080 FL081
+
+        failed: 3 errors
+    - run: whatif --verbose all.yaml kill us-east-1a
+      exit: 0
+      stdout: |
+        outage: if us-east-1a fails, both services stop.
+
+          Service  Quorum         Now   Data             RPO        RTO
+          orders   1 up, needs 2  DOWN  may lose writes  unbounded  unbounded
+          db       1 up, needs 2  DOWN  may lose writes  unbounded  unbounded
+
+          why:      orders  its dependency db is not readable
+                            only 1 of the 2 replicas needed to read or write is available
+                            recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+                    db      only 1 of the 2 replicas needed to read or write is available
+                            recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+          way out:  orders  bring back us-east-1a
+                            or after db, force a quorum on n3, if possible (loses recent writes)
+                    db      bring back us-east-1a
+                            or force a quorum on n3, if possible (loses recent writes)
+          assumes:  Raft for orders and db, since no 'system' is set
+                    set 'system' to what it runs, or to stateless for an app
+          more:     'faultline revive' has the recovery plan and its precautions
+    - run: sql all.yaml "SELECT name, file, line FROM services UNION ALL SELECT name, file, line FROM domains WHERE level = 'az'"
+      exit: 0
+      stdout: |
+        name        file                  line
+        ----------  --------------------  ----
+        orders      services/orders.yaml     3
+        db          services/db.yaml         4
+        us-east-1a  topology.yaml            5
+        us-east-1b  topology.yaml            6
+    - run: sql all.yaml "SELECT s.name, g.line, g.file FROM grps g JOIN services s ON s.id = g.service"
+      exit: 0
+      stdout: |
+        name    line  file
+        ------  ----  --------------------
+        orders     3  services/orders.yaml
+        db         4  services/db.yaml
+
+- name: check-include-directory
+  files:
+    parts/cluster.yaml: |
+      faultline: 1
+      include: [topology.yaml, services/orders.yaml]
+    parts/services/orders.yaml: |
+      faultline: 1
+      services:
+        x: {system: etcd, survive: [az], replicas: [n1, n3, n4]}
+    parts/topology.yaml: |
+      faultline: 1
+      levels: [az, node]
+      topology: {a: [n1, n2], b: [n3], c: [n4]}
+    shop.yaml: |
+      faultline: 1
+      include: topology.yaml
+    topology.yaml: |
+      faultline: 1
+      levels: [az]
+      topology: [a, b]
+      services:
+        db: {survive: [az], replicas: [a, b]}
+  steps:
+    # a finding in an included file is told once
+    - run: check --format gcc .
+      exit: 1
+      stdout: |
+        topology.yaml:5:3: note: 'db' has an even number of voters [FL401]
+        topology.yaml:5:18: error: 'db' stops if az a fails [FL201]
+    # a part without a topology is only checked with the file that includes it, unless it is named
+    - run: check parts
+      exit: 0
+      stdout: |
+        passed: 1 requirement is met (2 files checked)
+    - run: check --quiet parts/services
+      exit: 1
+      stdout: |
+        parts/services/orders.yaml:3:47: error[FL030] no domain is named 'n1'
+          |
+        3 |   x: {system: etcd, survive: [az], replicas: [n1, n3, n4]}
+          |                                               ^~
+          = fix: the file has no 'topology'; is that key indented?
+    - run: check --quiet parts/services/orders.yaml
+      exit: 1
+      stdout: |
+        parts/services/orders.yaml:3:47: error[FL030] no domain is named 'n1'
+          |
+        3 |   x: {system: etcd, survive: [az], replicas: [n1, n3, n4]}
+          |                                               ^~
+          = fix: the file has no 'topology'; is that key indented?
+
+- name: check-missing-file
+  steps:
+    - run: check nowhere.yaml
+      exit: 3
+      stderr: |
+        faultline: cannot read 'nowhere.yaml': No such file or directory
+    - run: check nowhere.yaml ../one-group/input.yaml
+      exit: 3
+      stdout: |
+        ../one-group/input.yaml: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+        incomplete: no requirements are set
+      stderr: |
+        faultline: cannot read 'nowhere.yaml': No such file or directory
+    - run: check --format json nowhere.yaml ../check-broken-text/input.yaml
+      exit: 3
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "nowhere.yaml", "unread": "No such file or directory", "diagnostics": [], "services": []},
+          {"file": "../check-broken-text/input.yaml", "diagnostics": [
+            {"code": "FL026", "severity": "error", "line": 4, "column": 3, "message": "duplicate key 'eu'", "also": {"line": 3, "column": 3, "message": "first occurrence"}},
+            {"code": "FL020", "severity": "error", "line": 7, "column": 5, "message": "unknown key 'systm': not a service field or a parameter of 'raft'", "hint": "did you mean 'system'?"},
+            {"code": "FL030", "severity": "error", "line": 9, "column": 19, "message": "no domain is named 'n9'", "hint": "add it to the topology, which has 'eu', 'a', 'n1', 'n2'"},
+            {"code": "FL026", "severity": "error", "line": 10, "column": 7, "message": "duplicate key 'g'", "also": {"line": 9, "column": 7, "message": "first occurrence"}},
+            {"code": "FL030", "severity": "error", "line": 10, "column": 11, "message": "no domain is named 'n3'", "hint": "add it to the topology, which has 'eu', 'a', 'n1', 'n2'"}], "services": []}], "summary": {"errors": 5, "warnings": 0, "notes": 0}}
+      stderr: |
+        faultline: cannot read 'nowhere.yaml': No such file or directory
+    - run: whatif nowhere.yaml kill a
+      exit: 3
+      stderr: |
+        faultline: cannot read 'nowhere.yaml': No such file or directory
+    - run: render nowhere.yaml
+      exit: 3
+      stderr: |
+        faultline: cannot read 'nowhere.yaml': No such file or directory
+
+- name: check-several-files
+  run: check ../shop/input.yaml ../one-group/input.yaml ../check-broken-text/input.yaml
+  exit: 1
+  stdout: |
+    ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
+    ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
+       |
+    32 |     survive: [az]
+       |               ^~
+       = why: it has all its replicas there
+       = fix: move carts-0 from n2 to n5
+       = and: move carts-0 from n3 to n6
+
+    ../one-group/input.yaml: no requirements are set. No single failure stops a service.
+      = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+    ../check-broken-text/input.yaml:4:3: error[FL026] duplicate key 'eu'
+      |
+    4 |   eu: {b: [n3]}
+      |   ^~
+      |
+    3 |   eu: {a: [n1, n2]}
+      |   -- first occurrence
+
+    ../check-broken-text/input.yaml:7:5: error[FL020] unknown key 'systm': not a service field or a parameter of 'raft'
+      |
+    7 |     systm: raft
+      |     ^~~~~
+      = fix: did you mean 'system'?
+
+    ../check-broken-text/input.yaml:9:19: error[FL030] no domain is named 'n9'
+      |
+    9 |       g: [n1, n2, n9]
+      |                   ^~
+      = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
+
+    ../check-broken-text/input.yaml:10:7: error[FL026] duplicate key 'g'
+       |
+    10 |       g: [n3]
+       |       ^
+       |
+     9 |       g: [n1, n2, n9]
+       |       - first occurrence
+
+    ../check-broken-text/input.yaml:10:11: error[FL030] no domain is named 'n3'
+       |
+    10 |       g: [n3]
+       |           ^~
+       = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
+
+      more:  faultline explain FL020 FL026 FL030
+             faultline suggest ../shop/input.yaml
+
+    failed: 1 of 3 requirements is missed (5 other errors, 3 files checked, 1 without requirements)
+
+- name: check-stdin
+  steps:
+    - run: check -
+      stdin: |
+        faultline: 1
+        levels: [dc, node]
+        topology: {a: [n1], b: [n2], c: [n3]}
+        services:
+          s:
+            lag: 1500ms
+            detect: 9s
+            elect: 2s
+            groups:
+              g: [n1, n2, n3]
+      exit: 0
+      stdout: |
+        <stdin>: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+          If one fails  node         dc
+          s             pauses 11 s  pauses 11 s
+
+        passed: no requirements are set
+    - run: check --format json -
+      stdin: |
+        faultline: 1
+        levels: [dc, node]
+        topology: {a: [n1], b: [n2], c: [n3]}
+        services:
+          s:
+            lag: 1500ms
+            detect: 9s
+            elect: 2s
+            groups:
+              g: [n1, n2, n3]
+      exit: 0
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "<stdin>", "diagnostics": [], "services": [
+            {"name": "s", "groups": 1, "tolerance": {"writes": {"dc": 1, "node": 1}, "reads": {"dc": 1, "node": 1}, "data": {"dc": 1, "node": 1}}}]}], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
+    - run: check - -
+      stdin: |
+        faultline: 1
+        levels: [dc, node]
+        topology: {a: [n1], b: [n2], c: [n3]}
+        services:
+          s:
+            lag: 1500ms
+            detect: 9s
+            elect: 2s
+            groups:
+              g: [n1, n2, n3]
+      exit: 0
+      stdout: |
+        <stdin>: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
+
+          If one fails  node         dc
+          s             pauses 11 s  pauses 11 s
+
+        passed: no requirements are set
+    - run: whatif --verbose - kill a
+      stdin: |
+        faultline: 1
+        levels: [dc, node]
+        topology: {a: [n1], b: [n2], c: [n3]}
+        services:
+          s:
+            lag: 1500ms
+            detect: 9s
+            elect: 2s
+            groups:
+              g: [n1, n2, n3]
+      exit: 0
+      stdout: |
+        pause: if a fails, s pauses.
+
+          Service  Quorum         Now       Data  RPO  RTO
+          s        2 up, needs 2  no spare  safe  0    11 s
+
+          why:     2 of 3 replicas are up
+                   losing one more can cause an outage
+          pauses:  11 s
+                   detect 9 s + elect 2 s

@@ -1,0 +1,664 @@
+- name: diff-bad
+  fixture: diff-bad
+  steps:
+    - run: diff
+      exit: 2
+      stderr: |
+        faultline diff: diff needs two files, or --git REV and one file
+        try 'faultline diff --help'
+    - run: diff old.yaml
+      exit: 2
+      stderr: |
+        faultline diff: diff needs two files, or --git REV and one file
+        try 'faultline diff --help'
+    - run: diff old.yaml old.yaml old.yaml
+      exit: 2
+      stderr: |
+        faultline diff: diff needs two files, or --git REV and one file
+        try 'faultline diff --help'
+    - run: diff - -
+      exit: 2
+      stderr: |
+        faultline diff: only one of the files can be standard input
+        try 'faultline diff --help'
+    - run: diff --git HEAD
+      exit: 2
+      stderr: |
+        faultline diff: no files to compare with HEAD
+        try 'faultline diff --help'
+    - run: diff --git --output=x old.yaml
+      exit: 2
+      stderr: |
+        faultline diff: '--output=x' is not a git revision
+        try 'faultline diff --help'
+    - run: diff old.yaml missing.yaml
+      exit: 3
+      stderr: |
+        faultline: cannot read 'missing.yaml': No such file or directory
+    - run: diff old.yaml broken.yaml
+      exit: 1
+      stdout: |
+        broken.yaml:17:26: error[FL030] no domain is named 'n8'
+           |
+        17 |       orders-1: [n2, n5, n8]
+           |                          ^~
+           = fix: add it to the topology, which has 'a', 'b', 'r1', 'r2', 'n1', 'n2' and 9 more
+
+          more:  faultline explain FL030
+
+        failed: 1 error
+    - run: diff --format json broken.yaml old.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "broken.yaml", "diagnostics": [
+            {"code": "FL030", "severity": "error", "line": 17, "column": 26, "message": "no domain is named 'n8'", "hint": "add it to the topology, which has 'a', 'b', 'r1', 'r2', 'n1', 'n2' and 9 more"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+    - run: diff old.yaml foreign.yaml
+      exit: 1
+      stdout: |
+        foreign.yaml: error[FL004] this is neither a placement file nor a known export
+          = fix: a placement file begins with 'faultline: 1'; 'faultline import' lists the supported exports
+
+          more:  faultline explain FL004
+
+        failed: 1 error
+    - run: diff a/old.yaml old.yaml 1 100644 /dev/null . .
+      exit: 0
+      stderr: |
+        faultline: a/old.yaml is gone: nothing to compare
+    - run: diff a/old.yaml old.yaml 1 100644 broken.yaml 2 100644
+      exit: 0
+      stdout: |
+        a/old.yaml:17:26: error[FL030] no domain is named 'n8'
+           |
+        17 |       orders-1: [n2, n5, n8]
+           |                          ^~
+           = fix: add it to the topology, which has 'a', 'b', 'r1', 'r2', 'n1', 'n2' and 9 more
+
+          more:  faultline explain FL030
+
+        failed: 1 error
+    - run: diff --format markdown old.yaml broken.yaml
+      exit: 1
+      stdout: |
+        ### broken.yaml is invalid
+
+        | Code | Finding |
+        |---|---|
+        | error FL030 | no domain is named 'n8' |
+
+- name: diff-formats
+  files:
+    new.yaml: |
+      faultline: 1
+      levels: [az, node]
+      topology: {a: [n1, n2], "<b>@team #1 [x](example.org)": [n3], c: [n4]}
+      services:
+        "_s_":
+          survive: [az]
+          groups: {g: [n1, n3, {at: n3, role: voter}], h: [n2, n3, {at: n4, role: learner}, n1]}
+    old.yaml: |
+      faultline: 1
+      levels: [az, node]
+      topology: {a: [n1, n2], "<b>@team #1 [x](example.org)": [n3], c: [n4]}
+      services:
+        "_s_":
+          survive: [az]
+          groups: {g: [n1, n3, n4], h: [n2, n3, n4]}
+  steps:
+    - run: diff --format markdown old.yaml new.yaml
+      exit: 1
+      stdout: |
+        ### new.yaml is worse than old.yaml
+
+        | Worse | What | Before | Now |
+        |---|---|---|---|
+        | \_s\_ | AZ failures survived | 1 | 0 |
+        | \_s\_ | node failures survived | 1 | 0 |
+        | if a fails | shards that stop | 0 | 1 |
+        | if a fails | shards with data at risk | 0 | 1 |
+        | if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails | shards that stop | 0 | 1 |
+        | if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails | shards with data at risk | 0 | 1 |
+        | if n3 fails | shards that stop | 0 | 1 |
+        | if n3 fails | shards with data at risk | 0 | 1 |
+
+        | New | Finding |
+        |---|---|
+        | error FL201, 2 times | 'g' stops if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails |
+        | error FL202, 2 times | 'g' loses recent writes if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails |
+        | note FL405 | 'g' has two replicas on node n3 |
+
+        | Changed | What | Before | Now |
+        |---|---|---|---|
+        | \_s\_/g | replica | n4 | n3 |
+        | \_s\_/h | role on n4 | voter | learner |
+        | \_s\_/h | replica | - | n1 |
+
+        **assumes:** Raft for \_s\_, since no 'system' is set
+    - run: diff --format json old.yaml new.yaml
+      exit: 1
+      stdout: |
+        {"faultline": 1, "old": "old.yaml", "new": "new.yaml", "worse": true, "better": false, "proven": true, "services": [
+          {"name": "_s_", "tolerance": {"writes": {"az": {"old": 1, "new": 0}, "node": {"old": 1, "new": 0}}, "reads": {"az": {"old": 1, "new": 0}, "node": {"old": 1, "new": 0}}, "data": {"az": {"old": 1, "new": 0}, "node": {"old": 1, "new": 0}}}, "groups": {"weaker": 2, "stronger": 0, "new": 0, "gone": 0}}], "services_gone": [], "services_new": [], "services_renamed": [], "groups_renamed": [], "deaths": [
+          {"domain": "/a", "writes": {"old": 0, "new": 1}, "reads": {"old": 0, "new": 1}, "data": {"old": 0, "new": 1}},
+          {"domain": "/<b>@team #1 [x](example.org)", "writes": {"old": 0, "new": 1}, "reads": {"old": 0, "new": 1}, "data": {"old": 0, "new": 1}},
+          {"domain": "/<b>@team #1 [x](example.org)/n3", "writes": {"old": 0, "new": 1}, "reads": {"old": 0, "new": 1}, "data": {"old": 0, "new": 1}}], "moves": [
+          {"service": "_s_", "group": "g", "role": "voter", "from": "/c/n4", "to": "/<b>@team #1 [x](example.org)/n3"},
+          {"service": "_s_", "group": "h", "role": "learner", "old_role": "voter", "from": "/c/n4", "to": "/c/n4"},
+          {"service": "_s_", "group": "h", "role": "voter", "to": "/a/n1"}], "findings": {"new": [
+           {"code": "FL201", "severity": "error", "service": "_s_", "group": "g", "domains": ["/<b>@team #1 [x](example.org)"], "message": "'g' stops if <b>@team #1 [x](example.org) fails"},
+           {"code": "FL201", "severity": "error", "service": "_s_", "group": "h", "domains": ["/a"], "message": "'h' stops if az a fails"},
+           {"code": "FL202", "severity": "error", "service": "_s_", "group": "g", "domains": ["/<b>@team #1 [x](example.org)"], "message": "'g' loses recent writes if <b>@team #1 [x](example.org) fails"},
+           {"code": "FL202", "severity": "error", "service": "_s_", "group": "h", "domains": ["/a"], "message": "'h' loses recent writes if az a fails"},
+           {"code": "FL405", "severity": "note", "service": "_s_", "group": "g", "domains": ["/<b>@team #1 [x](example.org)/n3"], "message": "'g' has two replicas on node n3"}], "gone": []}, "goals_loosened": [], "goals_tightened": [], "parameters": [], "domains": {"renamed": [], "gone": [], "new": []}}
+
+- name: diff-renamed-levels
+  files:
+    all-new.yaml: |
+      faultline: 1
+      levels: [top, fd, shelf, box]
+      topology: {eu: {x: {s1: [n1], s2: [n2]}, y: {s3: [n3], s4: [n4]}}}
+      services:
+        kv: {replicas: [n1, n2, n3]}
+    old.yaml: |
+      faultline: 1
+      levels: [az, rack, node]
+      topology: {a: {r1: [n1, n4]}, b: {r2: [n2]}, c: {r3: [n3]}}
+      services:
+        kv: {replicas: [n1, n2, n3]}
+    renamed.yaml: |
+      faultline: 1
+      levels: [fd, rack, node]
+      topology: {a: {r1: [n1, n4]}, b: {r2: [n2]}, c: {r3: [n3]}}
+      services:
+        kv: {replicas: [n1, n2, n3]}
+    required-renamed.yaml: |
+      faultline: 1
+      levels: [fd, rack, node]
+      topology: {a: {r1: [n1, n4]}, b: {r2: [n2]}, c: {r3: [n3]}}
+      services:
+        kv: {survive: [fd], spread: {fd: 1}, replicas: [n1, n2, n3]}
+    required-shifted.yaml: |
+      faultline: 1
+      levels: [fd, az, node]
+      topology: {a: {r1: [n1, n4]}, b: {r2: [n2]}, c: {r3: [n3]}}
+      services:
+        kv: {survive: [az], spread: {az: 1}, replicas: [n1, n2, n3]}
+    required.yaml: |
+      faultline: 1
+      levels: [az, rack, node]
+      topology: {a: {r1: [n1, n4]}, b: {r2: [n2]}, c: {r3: [n3]}}
+      services:
+        kv: {survive: [az], spread: {az: 1}, replicas: [n1, n2, n3]}
+    shifted.yaml: |
+      faultline: 1
+      levels: [fd, az, node]
+      topology: {a: {r1: [n1, n4], r2: [n2]}, c: {r3: [n3]}}
+      services:
+        kv: {replicas: [n1, n2, n3]}
+    worse.yaml: |
+      faultline: 1
+      levels: [fd, rack, node]
+      topology: {a: {r1: [n1, n4], r2: [n2]}, c: {r3: [n3]}}
+      services:
+        kv: {replicas: [n1, n2, n3]}
+  steps:
+    # another name alone changes nothing, also for requirements
+    - run: diff old.yaml renamed.yaml
+      exit: 0
+      stdout: |
+        renamed.yaml is neither worse nor better than old.yaml
+
+          Changed   What             Before  Now
+          the file  name of a level  az      fd
+
+          assumes:  Raft for kv, since no 'system' is set
+    - run: diff required.yaml required-renamed.yaml
+      exit: 0
+      stdout: |
+        required-renamed.yaml is neither worse nor better than required.yaml
+
+          Changed   What             Before  Now
+          the file  name of a level  az      fd
+
+          assumes:  Raft for kv, since no 'system' is set
+    # and it hides no loss, even if the domains have other names, too
+    - run: diff old.yaml worse.yaml
+      exit: 1
+      stdout: |
+        worse.yaml is worse than old.yaml
+
+          Worse       What                      Before  Now
+          kv          fd failures survived      1       0
+          if a fails  shards that stop          0       1
+          if a fails  shards with data at risk  0       1
+
+          New         Finding
+          note FL407  'kv' spans only two fds
+
+          Changed   What             Before  Now
+          the file  name of a level  az      fd
+          r2        listed in        az b    fd a
+          topology  removed domains  b       -
+
+          assumes:  Raft for kv, since no 'system' is set
+    - run: diff old.yaml all-new.yaml
+      exit: 1
+      stdout: |
+        all-new.yaml is worse than old.yaml
+
+          Worse        What                      Before  Now
+          kv           fd failures survived      1       0
+          if eu fails  shards that stop          0       1
+          if eu fails  shards with data at risk  0       1
+          if x fails   shards that stop          0       1
+          if x fails   shards with data at risk  0       1
+
+          New         Finding
+          note FL407  'kv' spans only two fds
+
+          Changed   What             Before      Now
+          the file  name of a level  az          fd
+          the file  name of a level  rack        shelf
+          the file  name of a level  node        box
+          n1        listed in        rack r1     shelf s1
+          n4        listed in        rack r1     shelf s4
+          n2        listed in        rack r2     shelf s2
+          n3        listed in        rack r3     shelf s3
+          topology  removed domains  a, b and c  -
+          topology  new domains      -           eu
+
+          assumes:  Raft for kv, since no 'system' is set
+    # the name 'az' moves to the racks
+    - run: diff old.yaml shifted.yaml
+      exit: 1
+      stdout: |
+        shifted.yaml is worse than old.yaml
+
+          Worse       What                      Before  Now
+          kv          fd failures survived      1       0
+          if a fails  shards that stop          0       1
+          if a fails  shards with data at risk  0       1
+
+          New         Finding
+          note FL407  'kv' spans only two fds
+
+          Changed   What             Before  Now
+          the file  name of a level  az      fd
+          the file  name of a level  rack    az
+          r2        listed in        az b    fd a
+          topology  removed domains  b       -
+
+          assumes:  Raft for kv, since no 'system' is set
+    - run: diff required.yaml required-shifted.yaml
+      exit: 1
+      stdout: |
+        required-shifted.yaml is worse than required.yaml
+
+          Worse  What            Before     Now
+          kv     survive         az         -
+          kv     spread over az  at most 1  -
+
+          Changed   What             Before  Now
+          the file  name of a level  az      fd
+          the file  name of a level  rack    az
+
+          assumes:  Raft for kv, since no 'system' is set
+
+- name: diff-renamed-service
+  files:
+    both-renamed.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1, n2, n3, n4]
+      services:
+        front: {system: load-balancer, survive: [node], replicas: [n1, n2, n3]}
+        store: {replicas: [n1, n2, n3]}
+    both.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1, n2, n3, n4]
+      services:
+        web: {system: load-balancer, survive: [node], replicas: [n1, n2, n3]}
+        kv: {survive: [node], replicas: [n1, n2, n3]}
+    moved.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1, n2, n3, n4]
+      services:
+        web: {system: load-balancer, survive: [node], replicas: [n1, n2, n3]}
+        store: {replicas: [n1, n2, n4]}
+    new.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1, n2, n3]
+      services:
+        shop: {replicas: [n1, n2, n3]}
+        store: {shards: {t1: [n1, n2, n3], s2: [n1, n2, n3]}}
+    old.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [n1, n2, n3]
+      services:
+        web: {replicas: [n1, n2, n3]}
+        kv: {shards: {s1: [n1, n2, n3], s2: [n1, n2, n3]}}
+  steps:
+    - run: diff old.yaml new.yaml
+      exit: 0
+      stdout: |
+        new.yaml is neither worse nor better than old.yaml
+
+          Changed  What  Before  Now
+          store    name  kv      store
+          shop     name  web     shop
+          t1       name  s1      t1
+
+          assumes:  Raft for shop and store, since no 'system' is set
+    # a renamed service loses its requirement: beside another one on the same machines, and with a move
+    - run: diff both.yaml both-renamed.yaml
+      exit: 1
+      stdout: |
+        both-renamed.yaml is worse than both.yaml
+
+          Worse  What     Before  Now
+          store  survive  node    -
+
+          Changed  What  Before  Now
+          front    name  web     front
+          store    name  kv      store
+
+          assumes:  Raft for store, since no 'system' is set
+    - run: diff both.yaml moved.yaml
+      exit: 1
+      stdout: |
+        moved.yaml is worse than both.yaml
+
+          Worse  What     Before  Now
+          store  survive  node    -
+
+          Changed  What     Before  Now
+          store    replica  n3      n4
+          store    name     kv      store
+
+          assumes:  Raft for store, since no 'system' is set
+
+- name: diff-shared
+  why: a shard moves onto one power feed, and another one is added
+  files:
+    added.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {r1: [n1], r2: [n2], r3: [n3], r4: [n4]}
+      shared:
+        feed-a: {members: [r1, r4]}
+      services:
+        kv:
+          groups:
+            kv-0: [n1, n2, n3]
+            kv-1: [n2, n3, n4]
+    moved.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {r1: [n1], r2: [n2], r3: [n3], r4: [n4]}
+      shared:
+        feed-a: {members: [r1, r4]}
+      services:
+        kv:
+          groups:
+            kv-0: [n1, n2, n4]
+            kv-1: [n1, n2, n3]
+    old.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {r1: [n1], r2: [n2], r3: [n3], r4: [n4]}
+      shared:
+        feed-a: {members: [r1, r4]}
+      services:
+        kv:
+          groups:
+            kv-0: [n1, n2, n3]
+  steps:
+    - run: diff old.yaml moved.yaml
+      exit: 1
+      stdout: |
+        moved.yaml is worse than old.yaml
+
+          Worse            What                         Before  Now
+          kv/kv-0          one shared domain breaks it  no      yes
+          if feed-a fails  shards that stop             0       1
+          if feed-a fails  shards with data at risk     0       1
+
+          Changed  What        Before  Now
+          kv/kv-0  replica     n3      n4
+          kv       new shards  -       1 shard
+
+          assumes:  Raft for kv, since no 'system' is set
+    - run: diff moved.yaml old.yaml
+      exit: 0
+      stdout: |
+        old.yaml is better than moved.yaml
+
+          Better           What                         Before  Now
+          kv               one shared domain breaks it  yes     no
+          if feed-a fails  shards that stop             1       0
+          if feed-a fails  shards with data at risk     1       0
+
+          Changed  What            Before   Now
+          kv       replica         n4       n3
+          kv       removed shards  1 shard  -
+
+          assumes:  Raft for kv, since no 'system' is set
+    - run: diff old.yaml added.yaml
+      exit: 0
+      stdout: |
+        added.yaml is neither worse nor better than old.yaml
+
+          Changed  What        Before  Now
+          kv       new shards  -       1 shard
+
+          assumes:  Raft for kv, since no 'system' is set
+
+- name: diff-text
+  fixture: diff-text
+  steps:
+    - shell: mkdir -p ../worst-text
+    - run: diff old.yaml old.yaml
+      exit: 0
+      stdout: |
+        old.yaml has no relevant differences from old.yaml
+    - run: diff old.yaml worse.yaml
+      exit: 1
+      stdout: |
+        worse.yaml is worse than old.yaml, but better in some respects
+
+          Worse       What                                   Before     Now
+          orders      AZ failures survived (writes)          1          0
+          orders      AZ failures survived (reads and data)  2          1
+          if a fails  shards without writes                  0          1
+          orders      spread over az                         at most 1  at most 2
+          orders      rpo                                    0          -
+
+          New          Finding
+          error FL201  'orders-0' stops if az a fails
+          note FL408   'orders-0' can lose writes if az a fails while replicas lag
+
+          Better         What                   Before  Now
+          if feed fails  shards without writes  2       1
+
+          Changed          What     Before  Now
+          orders/orders-0  replica  n4      n3
+    - run: diff worse.yaml old.yaml
+      exit: 1
+      stdout: |
+        old.yaml is worse than worse.yaml, but better in some respects
+
+          Worse          What                   Before  Now
+          if feed fails  shards without writes  1       2
+
+          Better      What                                   Before     Now
+          orders      AZ failures survived (writes)          0          1
+          orders      AZ failures survived (reads and data)  1          2
+          if a fails  shards without writes                  1          0
+          orders      spread over az                         at most 2  at most 1
+          orders      rpo                                    -          0
+
+          Resolved     Finding
+          error FL201  'orders-0' stops if az a fails
+          note FL408   'orders-0' can lose writes if az a fails while replicas lag
+
+          Changed          What     Before  Now
+          orders/orders-0  replica  n3      n4
+    - run: diff old.yaml renamed.yaml
+      exit: 0
+      stdout: |
+        renamed.yaml is better than old.yaml
+
+          Better         What                      Before  Now
+          if feed fails  shards without writes     2       0
+          if feed fails  shards without reads      1       0
+          if feed fails  shards with data at risk  1       0
+
+          Changed  What       Before     Now
+          zone-c   name       c          zone-c
+          node-6   name       n6         node-6
+          n4       listed in  rack b/r1  rack b/r2
+    - run: diff old.yaml said.yaml
+      exit: 1
+      stdout: |
+        said.yaml is worse than old.yaml, but better in some respects
+
+          Worse   What                          Before  Now
+          orders  in-sync replicas for a write  2       1
+
+          New                  Finding
+          note FL408, 2 times  'orders-0' can lose writes if az a fails while replicas lag
+
+          Better  What                             Before  Now
+          orders  AZ failures survived (writes)    1       2
+          orders  rack failures survived (writes)  1       2
+          orders  node failures survived (writes)  1       2
+
+          Changed   What         Before  Now
+          orders    write        2       1
+          kv        system       raft    consensus
+          new       new service  -       1 shard
+          topology  new domains  -       d
+    - run: diff --fail-on any old.yaml renamed.yaml
+      exit: 1
+      stdout: |
+        renamed.yaml is better than old.yaml
+
+          Better         What                      Before  Now
+          if feed fails  shards without writes     2       0
+          if feed fails  shards without reads      1       0
+          if feed fails  shards with data at risk  1       0
+
+          Changed  What       Before     Now
+          zone-c   name       c          zone-c
+          node-6   name       n6         node-6
+          n4       listed in  rack b/r1  rack b/r2
+    - run: diff --fail-on never old.yaml worse.yaml
+      exit: 0
+      stdout: |
+        worse.yaml is worse than old.yaml, but better in some respects
+
+          Worse       What                                   Before     Now
+          orders      AZ failures survived (writes)          1          0
+          orders      AZ failures survived (reads and data)  2          1
+          if a fails  shards without writes                  0          1
+          orders      spread over az                         at most 1  at most 2
+          orders      rpo                                    0          -
+
+          New          Finding
+          error FL201  'orders-0' stops if az a fails
+          note FL408   'orders-0' can lose writes if az a fails while replicas lag
+
+          Better         What                   Before  Now
+          if feed fails  shards without writes  2       1
+
+          Changed          What     Before  Now
+          orders/orders-0  replica  n4      n3
+    - run: diff old.yaml ../worst-text/../shop/input.yaml
+      exit: 1
+      stdout: |
+        ../worst-text/../shop/input.yaml is worse than old.yaml
+
+          Worse            What                                     Before     Now
+          orders           AZ failures survived (reads and data)    2          1
+          orders           rack failures survived (reads and data)  2          1
+          orders           node failures survived (reads and data)  2          1
+          if eu fails      shards that stop                         0          5
+          if eu fails      shards with data at risk                 0          5
+          if feed-7 fails  shards that stop                         0          4
+          if feed-7 fails  shards with data at risk                 0          4
+          if eu-1 fails    shards that stop                         0          1
+          if eu-1 fails    shards with data at risk                 0          1
+          if dc-a fails    shards that stop                         0          1
+          if dc-a fails    shards with data at risk                 0          1
+          and 10 more
+          orders           spread over az                           at most 1  -
+          orders           rpo                                      0          -
+
+          New          Finding
+          error FL201  'carts-0' stops if eu-1 fails
+          error FL202  'carts-0' loses its data if eu-1 fails
+          note FL407   'carts-0' spans only two racks
+
+          Better         What                      Before  Now
+          if feed fails  shards without writes     2       0
+          if feed fails  shards without reads      1       0
+          if feed fails  shards with data at risk  1       0
+
+          Resolved    Finding
+          note FL420  a dependency of 'orders' is not checked
+
+          Changed          What                  Before                   Now
+          orders/orders-1  replica               n5                       n4
+          orders/orders-1  replica               n7                       n6
+          orders           system                kafka                    raft
+          the file         shared domain feed-7  -                        dc-a and dc-b
+          the file         shared domain feed    rack a/r1 and rack b/r1  -
+          orders           new shards            -                        1 shard
+          carts            new service           -                        1 shard
+          archive          new service           -                        1 shard
+          kv               removed service       1 shard                  -
+          n1               listed in             rack a/r1                dc-a/rack-1
+          n2               listed in             rack a/r1                dc-a/rack-1
+          n3               listed in             rack a/r2                rack-2
+          n4               listed in             rack b/r1                dc-b/rack-1
+          n5               listed in             rack b/r2                dc-b/rack-1
+          n6               listed in             rack c/r1                dc-c/rack-1
+          n7               listed in             rack c/r1                dc-d/rack-1
+          topology         removed domains       a, b and c               -
+          topology         new domains           -                        eu and us
+    - run: diff --fail-on never old.yaml elsewhere.yaml
+      exit: 0
+      stdout: |
+        elsewhere.yaml is worse than old.yaml, but better in some respects
+
+          Worse           What                                     Before     Now
+          orders          site failures survived (writes)          1          0
+          orders          site failures survived (reads and data)  2          1
+          if north fails  shards without writes                    0          1
+          orders          survive                                  az         -
+          orders          spread over az                           at most 1  -
+          orders          rpo                                      0          -
+
+          New         Finding
+          note FL407  'orders-0' spans only two sites
+
+          Better         What                         Before  Now
+          orders         one shared domain breaks it  yes     no
+          if feed fails  shards without writes        2       0
+          if feed fails  shards without reads         1       0
+          if feed fails  shards with data at risk     1       0
+
+          Changed   What                Before                   Now
+          every replica has moved: the files have no domain in common
+          the file  name of a level     az                       site
+          the file  name of a level     node                     host
+          the file  shared domain feed  rack a/r1 and rack b/r1  -
+          orders    removed shards      1 shard                  -
+          kv        removed service     1 shard                  -
+          topology  removed domains     a, b and c               -
+          topology  new domains         -                        north and south

@@ -1,0 +1,174 @@
+- name: explore-in-pre-commit
+  env: {PRE_COMMIT: '1'}
+  run: ../shop/input.yaml
+  exit: 2
+  stderr: |
+    faultline: the explorer can't run in a hook; use: faultline check ../shop/input.yaml
+
+- name: explore-nothing-named
+  needs: [explorer]
+  run: explore
+  exit: 2
+  stderr: |
+    faultline: the explorer needs a terminal; without one, use: faultline check FILE
+
+- name: explore-plain
+  needs: [explorer]
+  run: explore --plain --ascii --no-journal ../shop/input.yaml
+  stdin: |
+    kill eu-1
+    groups
+    undo
+    filter stopped
+    back
+    hurts
+    back
+    search us-1
+    kil x
+    groups
+    last
+    suggest
+    kill us-1
+    kill us-1
+    map
+    map
+    accept-group
+    help
+    quit
+  exit: 0
+  stdout: |
+    ALL SERVICES UP: 1 requirement is missed.
+    orders, 3 shards. Quorum: 3 up, needs 2. Now: running. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
+    carts. Quorum: 3 up, needs 2. Now: running. Data: safe. In eu-1: n1 leader, n2 replica, n3 replica.
+    archive. Quorum: primary only. Now: running. Data: safe. In eu-3: n6 leader. In us-1: n7 standby, n8 backup.
+    Problems:
+    ! carts must survive any one AZ, but all 3 replicas are in eu-1.
+    If eu-1 fails, carts would stop.
+    carts 0 up, needs 2 down data offline
+    Type suggest for a fix, or move to move a replica yourself.
+    Selected: eu-1 (AZ): up. If it fails: 1 shard has data offline.
+    eu-2 (AZ): up. If it fails: no outage.
+    eu-3 (AZ): up. If it fails: 1 shard stops, 1 may lose 30 s.
+    us-1 (AZ): up. If it fails: no outage.
+    Shared: feed-7 (power): up. If it fails: 1 shard has data offline, 3 stop, 3 may lose writes.
+    eu-1 killed: 1 shard has data offline
+    DATA OFFLINE: carts stops. eu-1 failed.
+    orders, 3 shards. Quorum: 2 up, needs 2. Now: no spare. Data: safe. In eu-1: 1 dead. In eu-2: 1 replica. In eu-3: 1 replica.
+    carts. Quorum: 0 up, needs 2. Now: DOWN. Data: OFFLINE. In eu-1: n1 dead, n2 dead, n3 dead.
+    Now:
+    carts 0 up, needs 2 OFFLINE way out: bring back eu-1
+    pauses: orders: 7 s
+    Selected: eu-1 (AZ): DEAD.
+    eu-2 (AZ): up. If it fails: 3 shards stop.
+    eu-3 (AZ): up. If it fails: 4 shards stop, 1 may lose 30 s.
+    Shared: feed-7 (power): up. If it fails: 3 shards stop.
+    Selected: carts-0. Now: DATA OFFLINE. Replicas: 0 of 3 up. Data (RPO): OFFLINE. Stopped (RTO): until back. Leader: none (was n1).
+    orders-0. Now: no spare. Replicas: 2 of 3 up. Data (RPO): safe. Stopped (RTO): for 7 s. Leader: elected.
+    orders-1. Now: no spare. Replicas: 2 of 3 up. Data (RPO): safe. Stopped (RTO): for 7 s. Leader: elected.
+    orders-2. Now: no spare. Replicas: 2 of 3 up. Data (RPO): safe. Stopped (RTO): for 7 s. Leader: elected.
+    archive-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n6.
+    ALL SERVICES UP: 1 requirement is missed.
+    Selected: carts-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n1, requirement missed.
+    orders-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n1.
+    orders-1. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n2.
+    orders-2. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n3.
+    no shard passes the filter: back ends it
+    filtered: 0 of 5 (stopped)
+    Selected: carts-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n1, requirement missed.
+    orders-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n1.
+    orders-1. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n2.
+    orders-2. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n3.
+    archive-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n6.
+    Worst failures. Which single failure does the most damage?
+    Selected: eu (region). What happens: 4 shards have data offline, 1 stops, 1 may lose 30 s.
+    feed-7 (power). What happens: 1 shard has data offline, 3 stop, 3 may lose writes.
+    dc-a (datacenter). What happens: 1 shard has data offline.
+    dc-a/rack-1 (rack). What happens: 1 shard stops, 1 may lose writes.
+    n6 (node). What happens: 1 shard stops, 1 may lose 30 s.
+    15 others. What happens: no outage.
+    offline orders and carts
+    down archive
+    Selected: carts-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n1, requirement missed.
+    orders, 3 shards. Quorum: 3 up, needs 2. Now: running. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
+    carts. Quorum: 3 up, needs 2. Now: running. Data: safe. In eu-1: n1 leader, n2 replica, n3 replica.
+    Problems:
+    If us-1 fails, all services would keep running.
+    archive would lose its last backup.
+    eu-1 (AZ): up. If it fails: 1 shard has data offline.
+    eu-2 (AZ): up. If it fails: no outage.
+    eu-3 (AZ): up. If it fails: 1 shard stops, 1 may lose 30 s.
+    Selected: us-1 (AZ): up. If it fails: no outage.
+    Shared: feed-7 (power): up. If it fails: 1 shard has data offline, 3 stop, 3 may lose writes.
+    'kil' is not a valid action; did you mean 'kill'?
+    Selected: us-1 (AZ): up. If it fails: no outage.
+    Selected: carts-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n1, requirement missed.
+    Selected: archive-0. Now: running. Replicas: 3 of 3 up. Data (RPO): safe. Stopped (RTO): no. Leader: n6.
+    Moves. What should change for archive-0?
+    Nothing has to change for archive-0.
+    us-1 killed: no outage
+    ALL SERVICES UP: All 3 services keep running. us-1 failed.
+    Selected: archive-0. Change: move from n7 to n5.
+    archive-0. Change: move from n8 to n1.
+    archive-0 then meets its requirements.
+    us-1 is already killed: 'heal us-1' brings it back.
+    Selected: archive-0. Change: move from n7 to n5.
+    Selected: n6 (node): up. If it fails: 1 shard has data offline.
+    Selected: n6 (node): up. If it fails: 1 shard has data offline.
+    No shard selected. Type groups to select one.
+    Selected: n6 (node): up. If it fails: 1 shard has data offline.
+    Actions: kill NAME, drain NAME, heal NAME, replace NAME, restore SERVICE, cut NAME NAME, isolate NAME, join NAME, accept SERVICE, add SERVICE NAME, remove SERVICE NAME, stop SERVICE, repair, slow NAME TIME.
+    'and' adds an action to the same step, 'then' begins the next one.
+    status: read everything again.
+    search TEXT: find a domain or a shard.
+    filter TEXT: show only some shards, as in 'filter stopped orders'.
+    move SHARD FROM [TO]: pick up a replica, and hear where it is safe.
+    add-replica SHARD NAME, remove-replica SHARD NAME: the same for one more or less.
+    open FILE: open another file.
+    undo: undo the last step or edit.
+    redo: redo it, or take the next step of a scenario.
+    replicas: Replicas: where they are, and what has its quorum.
+    domains: Map: what would happen if a domain fails.
+    groups: Shards: the worst first.
+    why: all problems and weak spots, and why.
+    timeline: Timeline: your steps, and how long recovery takes.
+    services: Services: what each service survives.
+    hurts: worst failures: what does the most damage.
+    pairs: two failures at once, or single ones again.
+    together: what can be shut down together.
+    matrix: matrix: what each failure would do to each service.
+    suggest: what should change, to meet requirements.
+    revive: what should come back first after failures.
+    explorations: open a scenario or a saved session.
+    predict: quiz mode: predict first, then see.
+    enter: zoom into a domain; details of a service.
+    back: go back.
+    name: name this session.
+    picture: write a picture and its text into files.
+    copy: copy the command line for this state.
+    reload: read the file again; your steps stay.
+    save: save your edits; shows them and asks first.
+    quit: quit.
+    faultline whatif ../shop/input.yaml kill us-1
+
+- name: explore-two-files
+  steps:
+    - run: ../shop/input.yaml ../one-group/input.yaml
+      exit: 2
+      stderr: |
+        faultline: the explorer takes one file; to check several, use: faultline check FILE...
+    - run: --color never check ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline: the explorer takes one file; to check several, use: faultline check FILE...
+
+- name: explore-without-terminal
+  needs: [explorer]
+  steps:
+    - run: ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline: the explorer needs a terminal; without one, use: faultline check ../shop/input.yaml
+    - run: explore ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline: the explorer needs a terminal; without one, use: faultline check ../shop/input.yaml

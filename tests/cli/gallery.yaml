@@ -1,0 +1,1147 @@
+- name: gallery-aws-startup
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-aws-startup
+  steps:
+    - run: check aws-startup.yaml
+      exit: 1
+      stdout: |
+        aws-startup.yaml:20:15: error[FL204] 'worker' stops if us-east-1a fails
+           |
+        20 |     survive: [az]
+           |               ^~
+           = why: it needs nat
+                  nat runs only on us-east-1a
+           = fix: add an instance of nat in us-east-1c
+
+        aws-startup.yaml:28:15: error[FL202] 'cache' loses recent writes if us-east-1a fails
+           |
+        28 |     survive: [az]
+           |               ^~
+           = why: its primary is there, and the other copies can lag by 1 s
+           = fix: to accept the risk, set 'may_lose: 1s' for cache
+
+          If one fails    az                      region
+          alb           ✓ pauses 2 min            DOWN
+          api           ✓ pauses 2 min            DOWN
+          db            ✓ pauses 2 min            DOWN, data offline
+          cache         ✕ loses 1 s, pauses 32 s  DOWN, data offline
+          events        ✓ pauses 9 s              DOWN, data offline
+          uploads         ok                      DOWN, data offline
+          nat             DOWN                    DOWN
+          └ worker      ✕ WAITS FOR nat           DOWN
+
+          assumes:  cache always has a majority of sentinels
+                    for db, clients reconnect after a failover
+          more:     faultline suggest aws-startup.yaml
+                    --verbose shows how to verify the assumptions
+
+        failed: 2 of 6 requirements are missed
+    - run: can aws-startup.yaml drain us-east-1a
+      exit: 1
+      stdout: |
+        no: us-east-1a can't be drained. 2 services would stop.
+
+          Service   Quorum              Then
+          nat       0 of 1 up           DOWN
+          └ worker  1 of 2 up           WAITS FOR nat
+          db        1 in sync, needs 1  pauses 90 s
+          └ alb     2 of 3 up           pauses 90 s
+          └ api     2 of 3 up           pauses 90 s
+          cache     primary only        pauses 32 s
+          events    2 in sync, needs 2  no spare
+          uploads   2 AZs, needs 2      no spare
+
+          first:    hand over cache:
+                      stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow
+                    move nat from us-east-1a to us-east-1c
+                    and more, because this remains:
+                      db would pause
+          instead:  us-east-1b or us-east-1c can be drained
+                    if the outage is acceptable, add: --may-stop nat --may-stop worker
+                      remains: db would pause
+                      remains: cache has to hand over first
+          assumes:  us-east-1a leads db, because it is listed first
+    - run: can aws-startup.yaml drain us-east-1c
+      exit: 0
+      stdout: |
+        yes: us-east-1c can be drained. 2 services would have no spare.
+
+          Service  Quorum              Then
+          events   2 in sync, needs 2  no spare
+          uploads  2 AZs, needs 2      no spare
+          alb      2 of 3 up           degraded
+          api      2 of 3 up           degraded
+
+          keep up:  us-east-1a and us-east-1b
+    - run: whatif aws-startup.yaml kill us-east-1a
+      exit: 0
+      stdout: |
+        outage: if us-east-1a fails, 2 of 8 services stop, cache loses writes.
+
+          Service   Quorum              Now            Data
+          nat       0 of 1 up           DOWN           -
+          └ worker  1 of 2 up           WAITS FOR nat  -
+          cache     primary only        no spare       LOST 1 s
+          db        1 in sync, needs 1  no spare       safe
+          events    2 in sync, needs 2  no spare       safe
+          uploads   2 AZs, needs 2      no spare       safe
+          alb       2 of 3 up           degraded       -
+          api       2 of 3 up           degraded       -
+
+          why:      cache  the replica on us-east-1b was behind when it took over
+          way out:  nat  bring back us-east-1a
+                         or redeploy it on us-east-1c
+          pauses:   cache        32 s
+                    db           2 min
+                    alb and api  2 min, because of db
+                    events       9 s
+          assumes:  cache keeps a majority of sentinels
+                    for db, clients reconnect after a failover
+    - run: whatif aws-startup.yaml kill us-east-1a us-east-1b
+      exit: 0
+      stdout: |
+        outage: if us-east-1a and us-east-1b fail, all 8 services stop.
+
+          Service  Quorum              Now            Data
+          db       0 in sync, needs 1  DOWN           OFFLINE
+          └ api    1 of 3 up           WAITS FOR db   -
+            └ alb  1 of 3 up           WAITS FOR api  -
+          cache    primary down        DOWN           OFFLINE
+          worker   0 of 2 up           DOWN           -
+          uploads  1 AZ, needs 2       DOWN           safe
+          nat      0 of 1 up           DOWN           -
+          events   1 in sync, needs 2  READ-ONLY      safe
+
+          why:      api  it also waits for cache, events and uploads
+          way out:  db and uploads  bring back us-east-1a or us-east-1b
+                    cache           bring back us-east-1a or us-east-1b (loses up to 1 h)
+                    worker          bring back us-east-1a
+                    nat             bring back us-east-1a
+                                    or redeploy it on us-east-1c
+                    events          bring back us-east-1a or us-east-1b
+                                    or lower its quorum (new writes have fewer copies)
+          assumes:  for events, producers wait for all in-sync replicas, with acks=all
+                    check that acks is '-1': grep -h 'acks = ' LOG
+    - run: worst aws-startup.yaml
+      exit: 0
+      stdout: |
+        worst: if us-east-1 fails, all 8 services stop, 4 have data at risk.
+
+          Level   Failure     Stops                         Data at risk
+          region  us-east-1   db, cache, events and 5 more  db, cache and 2 more
+          az      us-east-1a  nat and worker                cache
+
+          why:     worker  waits for nat if us-east-1a fails
+          pauses:  db           2 min if us-east-1a fails
+                   cache        32 s if us-east-1a fails
+                   worker       30 s if us-east-1b fails
+                   alb and api  2 min if us-east-1a fails, waiting for db
+          more:    'faultline whatif' shows the causes of each, and how to recover
+    - run: suggest aws-startup.yaml
+      exit: 0
+      stdout: |
+        no move helps: 2 services need another change.
+
+          Service  Misses       Why
+          nat      survive: az  it has only 1 instance
+          worker   survive: az  it needs nat
+          cache    survive: az  'cache' loses recent writes if us-east-1a fails
+
+          fix:  add an instance of nat in us-east-1c
+                to accept the risk, set 'may_lose: 1s' for cache
+
+- name: gallery-azure-shop
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-azure-shop
+  steps:
+    - run: check azure-shop.yaml
+      exit: 1
+      stdout: |
+        azure-shop.yaml:11:15: error[FL201] 'front-door' stops if westeurope fails
+           |
+        11 |     survive: [region]
+           |               ^~~~~~
+           = why: it needs web, which waits for sql, redis, blobs and keyvault
+                  sql has only standbys left, and failover is manual
+                  redis has all its replicas there
+                  blobs has all its replicas there
+                  keyvault has too few copies left inside westeurope
+           = fix: move redis from zone westeurope/2 to zone northeurope/2
+           = how: start a replica there, stop the old one, then SENTINEL RESET
+           = cost: redis replicates to another region
+           = remains: 'front-door' stops if westeurope fails
+           = lacks: a third region for sql
+
+          If one fails      zone                      region
+          sql             ✓ pauses 35 s               DOWN
+          └ web           ✓ pauses 35 s               WAITS FOR sql
+            └ front-door    pauses 35 s             ✕ WAITS FOR web
+          redis             loses 1 s, pauses 32 s    DOWN, data offline
+          blobs             ok                        DOWN, data offline
+          keyvault          ok                        DOWN, data offline
+
+          assumes:  redis always has a majority of sentinels
+                    for sql, clients reconnect after a failover
+          more:     faultline suggest azure-shop.yaml
+                    --verbose shows how to verify the assumptions
+
+        failed: 1 of 3 requirements is missed
+    - run: can azure-shop.yaml drain westeurope/3
+      exit: 0
+      stdout: |
+        yes: westeurope/3 can be drained. 3 services would have no spare.
+
+          Service   Quorum            Then
+          sql       2 up, needs 2     no spare
+          blobs     2 up, needs 2     no spare
+          keyvault  2 zones, needs 2  no spare
+
+          risk:     if westeurope/3 leads sql, writes pause for 25 s
+          keep up:  westeurope/1 and westeurope/2
+    - run: can azure-shop.yaml drain northeurope
+      exit: 0
+      stdout: |
+        yes: northeurope can be drained. front-door would have no spare.
+
+          Service     Quorum         Then
+          front-door  1 of 2 up      no spare
+          web         2 of 3 up      degraded
+          sql         3 up, needs 2  degraded
+
+          risk:     if westeurope fails meanwhile, the data of sql is offline
+          keep up:  westeurope
+    - run: whatif azure-shop.yaml kill westeurope/1
+      exit: 0
+      stdout: |
+        data loss: if westeurope/1 fails, redis loses writes.
+
+          Service     Quorum            Now       Data
+          redis       primary only      no spare  LOST 1 s
+          sql         2 up, needs 2     no spare  safe
+          blobs       2 up, needs 2     no spare  safe
+          keyvault    2 zones, needs 2  no spare  safe
+          web         2 of 3 up         degraded  -
+          front-door  2 of 2 up         running   -
+
+          why:      redis  the replica on westeurope/2 was behind when it took over
+          pauses:   redis               32 s
+                    sql                 35 s
+                    web and front-door  35 s, because of sql
+          assumes:  redis keeps a majority of sentinels
+                    for sql, clients reconnect after a failover
+    - run: whatif azure-shop.yaml kill westeurope
+      exit: 0
+      stdout: |
+        outage: if westeurope fails, all 6 services stop.
+
+          Service         Quorum            Now            Data
+          redis           primary down      DOWN           OFFLINE
+          blobs           0 up, needs 2     DOWN           OFFLINE
+          keyvault        0 zones, needs 2  DOWN           OFFLINE
+          sql             0 up, needs 2     DOWN           may lose 1 s
+          └ web           1 of 3 up         WAITS FOR sql  -
+            └ front-door  1 of 2 up         WAITS FOR web  -
+
+          why:      web  it also waits for redis, blobs and keyvault
+          way out:  redis               bring back westeurope (loses up to 1 h)
+                    blobs and keyvault  bring back westeurope
+                    sql                 bring back westeurope
+                                        or promote northeurope/1 (loses up to 1 s, about 35 min)
+          more:     'faultline revive' has the recovery plan and its precautions
+    - run: worst azure-shop.yaml
+      exit: 0
+      stdout: |
+        worst: if westeurope fails, all 6 services stop, 4 have data at risk.
+
+          Level   Failure       Stops                         Data at risk
+          region  westeurope    sql, redis, blobs and 3 more  sql, redis and 2 more
+          zone    westeurope/1  -                             redis
+
+          why:     front-door and web  wait for redis if westeurope fails
+          pauses:  front-door   40 s if northeurope fails
+                   web and sql  35 s if westeurope/1 fails
+                   redis        32 s if westeurope/1 fails
+          more:    'faultline whatif' shows the causes of each, and how to recover
+
+- name: gallery-bank
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-bank
+  steps:
+    - run: check bank.yaml
+      exit: 1
+      stdout: |
+        bank.yaml:16:15: error[FL201] 'core-db' stops if fra fails
+           = why: it has 2 of 4 votes left, and needs 3 to write
+           = also stops: online-banking
+           = fix: add an arbiter of core-db on a new machine in rack muc-r2
+           = how: add a file share witness; on Linux, a configuration-only replica
+           = or: to accept the risk, set 'survive: {data: [datacenter]}' for core-db
+
+        bank.yaml:29:15: error[FL201] 'payments-queue' stops if fra fails
+        bank.yaml:29:15: error[FL202] 'payments-queue' loses recent writes if fra fails
+           = why: it has 1 of 3 replicas left, and needs 2 to write
+           = also stops: online-banking
+           = lacks: one more datacenter for payments-queue, to move 1 replica
+
+        bank.yaml:25:15: error[FL202] 'active-directory' loses recent writes if fra fails
+           = why: the replica there can acknowledge a write before the others have it
+           = fix: to accept the risk, set 'may_lose: 1s' for active-directory
+
+          If one fails      host         rack           datacenter
+          core-db           pauses 25 s  pauses 25 s  ✕ DOWN
+          └ online-banking  pauses 45 s  pauses 45 s  ✕ WAITS FOR core-db
+          san               pauses 45 s  pauses 45 s  ✓ pauses 45 s
+          active-directory  loses 1 s    loses 1 s    ✕ loses 1 s, pauses 10 s
+          payments-queue    pauses 6 s   pauses 6 s   ✕ DOWN
+          f5                pauses 6 s   pauses 6 s     pauses 6 s
+
+          more:  faultline suggest bank.yaml
+                 --verbose shows each finding in its file
+
+        failed: 5 of 7 requirements are missed
+    - run: can bank.yaml drain muc
+      exit: 1
+      stdout: |
+        no: muc can't be drained. san would pause.
+
+          Service           Quorum              Then
+          san               2 up, needs 2       pauses 30 s
+          core-db           3 in sync, needs 3  no spare
+          active-directory  1 up, needs 1       no spare
+          payments-queue    2 up, needs 2       no spare
+          f5                2 of 3 up           degraded
+          online-banking    2 of 4 up           degraded
+
+          instead:  witness can be drained
+                    if the pause is acceptable, add: --pause 30s
+    - run: can bank.yaml drain esx02
+      exit: 0
+      stdout: |
+        yes: esx02 can be drained. online-banking keeps running.
+
+          Service         Quorum     Then
+          online-banking  3 of 4 up  degraded
+    - run: can bank.yaml drain sql01
+      exit: 0
+      stdout: |
+        yes: sql01 can be drained. core-db would have no spare.
+
+          Service         Quorum              Then
+          core-db         3 in sync, needs 3  no spare
+          online-banking  4 of 4 up           running
+
+          keep up:  sql02, sql03 and fsw01
+          pauses:   core-db         5 s
+                    online-banking  5 s, because of core-db
+    - run: whatif bank.yaml kill fra
+      exit: 0
+      stdout: |
+        outage: if fra fails, 3 of 6 services stop.
+
+          Service           Quorum              Now                Data
+          core-db           2 in sync, needs 3  DOWN               safe
+          └ online-banking  2 of 4 up           WAITS FOR core-db  -
+          payments-queue    1 up, needs 2       DOWN               may lose writes
+          active-directory  1 up, needs 1       no spare           may lose 1 s
+          san               2 up, needs 2       no spare           safe
+          f5                1 of 3 up           no spare           -
+
+          why:      online-banking    it also waits for payments-queue
+                    active-directory  recent writes may be only on the replicas that are down
+          way out:  core-db                              bring back fra
+                                                         or force a quorum on sql03 (may lose recent writes, about 30 min)
+                    payments-queue and active-directory  bring back fra
+          pauses:   active-directory  10 s
+                    san               45 s
+                    f5                6 s
+          assumes:  for core-db, replicas commit synchronously
+                    check that availability_mode is 'SYNCHRONOUS_COMMIT':
+                      sqlcmd -y 0 -Q "SELECT 'availability_mode ' + availability_mode_desc FROM sys.availability_replicas"
+          more:     'faultline revive' has the recovery plan and its precautions
+    - run: whatif bank.yaml cut fra muc
+      exit: 0
+      stdout: |
+        split brain: if fra is cut from muc, active-directory accepts writes on several sides.
+
+          Service           Quorum                Now          Data
+          active-directory  on both sides         SPLIT BRAIN  conflicts
+          core-db           3 in sync, needs 3    no spare     safe
+          san               2 reachable, needs 2  no spare     safe
+          payments-queue    2 reachable, needs 2  no spare     safe
+          f5                2 of 3 reachable      degraded     -
+          online-banking    2 of 4 reachable      degraded     -
+
+          way out:  active-directory  end the partition
+          pauses:   core-db         10 s
+                    san             30 s
+                    online-banking  30 s, because of san
+    - run: batches bank.yaml
+      exit: 0
+      stdout: |
+        12 of 14 hosts can be drained, in 4 batches.
+
+          Batch  Hosts                         Writes pause  Without a spare
+          1      sql02, mq02, f5-b1                       -  core-db and payments-queue
+          2      sql03, mq03                              -  core-db and payments-queue
+          3      fsw01                                    -  core-db and san
+          4      sql01, mq01, f5-a1, esx02,             5 s  core-db, payments-queue and
+                 f5-a2, esx04                                f5
+
+          never:  esx01 and esx03  for any one of them, san would pause for 30 s
+                  to accept that, add: --pause 30s
+          then:   let the replicas of each batch catch up before the next one
+    - run: suggest bank.yaml
+      exit: 0
+      stdout: |
+        no move helps: 3 services need another change.
+
+          Service           Misses               Why
+          core-db           survive: datacenter  in 3 datacenters, a failure can leave 2 of 4, and it needs 3
+          active-directory  survive: datacenter  recent writes are on too few replicas
+          payments-queue    survive: datacenter  in 2 datacenters, a failure can leave 1 of 3, and it needs 2
+          online-banking    survive: datacenter  it needs core-db and payments-queue
+
+          fix:  add an arbiter of core-db on a new machine in rack muc-r2
+                  how: add a file share witness; on Linux, a configuration-only replica
+                to accept the risk, set 'survive: {data: [datacenter]}' for core-db
+                to accept the risk, set 'may_lose: 1s' for active-directory
+                get one more datacenter for payments-queue, to move 1 replica
+
+- name: gallery-gke-shop
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-gke-shop
+  steps:
+    - run: check gke-shop.yaml
+      exit: 0
+      stdout: |
+        gke-shop.yaml:28:3: note[FL427] 'sessions' has a replica on the whole of zone europe-west1-b
+           |
+        28 |   sessions:
+           |   ^~~~~~~~
+           = why: it counts as up until all machines there fail
+           = fix: list the machine that has it, such as gke-b-1
+
+          If one fails    node           zone                    region
+          frontend        pauses 60 s  ✓ pauses 2 min            DOWN
+          checkout        pauses 6 s   ✓ pauses 2 min            DOWN
+          catalog         pauses 60 s  ✓ pauses 60 s             DOWN
+          orders-db       ok           ✓ pauses 2 min            DOWN, data offline
+          sessions      ? ok             loses 1 s, pauses 32 s  DOWN, data offline
+          search          pauses 60 s  ✓ pauses 60 s             DOWN, data offline
+          pubsub          ok             ok                      DOWN, data offline
+
+          unknown:  the file doesn't say where sessions runs in its zone
+          assumes:  search has a copy on each of the 3 machines; Elasticsearch usually keeps 2 (replication_factor)
+                    search has all replicas in sync before a failure
+                    for orders-db, clients reconnect after a failover
+          more:     faultline explain FL427
+                    --verbose shows how to verify the assumptions
+
+        passed: 5 of 5 requirements are met (1 note)
+    - run: can gke-shop.yaml drain gke-b-1
+      exit: 1
+      stdout: |
+        no: can't tell whether gke-b-1 can be drained.
+
+          Service   Quorum       Then      In doubt
+          catalog   1 of 2 up    no spare  -
+          frontend  2 of 3 up    degraded  yes
+          sessions  primary + 1  running   yes
+
+          unknown:   the file doesn't say where sessions runs in its zone
+          risk:      if it runs there, frontend would pause
+          find out:  list where it runs, such as gke-b-1 instead of europe-west1-b
+                     or, if you know better, add: --assume placement
+          instead:   europe-west1-c or europe-west1-d can be drained
+    - run: can gke-shop.yaml drain gke-b-2 gke-c-2
+      exit: 1
+      stdout: |
+        no: gke-b-2 and gke-c-2 can't be drained together. 4 services would stop.
+
+          Service        Quorum              Then
+          checkout       0 of 2 up           DOWN
+          └ frontend     3 of 3 up           WAITS FOR checkout
+          search         1 in sync, needs 1  WAITS FOR its masters
+            its masters  1 up, needs 2       DOWN
+          └ catalog      2 of 2 up           WAITS FOR search
+          sessions       primary + 1         running
+
+          why:      frontend  it also waits for catalog
+          first:    move checkout from gke-c-2 to a new machine in zone europe-west1-c
+                    move search from gke-c-2 to gke-c-1
+                    and more, because this remains:
+                      the file doesn't say where sessions runs in its zone
+          instead:  gke-c-2 alone can be drained
+          assumes:  for search, its masters are on the 3 nodes of its cluster, as by default
+                    otherwise, add them with the system elasticsearch-masters, and needs: {masters: read-only}
+    - run: whatif gke-shop.yaml kill europe-west1-b
+      exit: 0
+      stdout: |
+        data loss: if europe-west1-b fails, sessions loses writes.
+
+          Service        Quorum              Now       Data
+          sessions       primary only        no spare  LOST 1 s
+          checkout       1 of 2 up           no spare  -
+          catalog        1 of 2 up           no spare  -
+          orders-db      1 in sync, needs 1  no spare  safe
+          search         2 in sync, needs 1  degraded  safe
+            its masters  2 up, needs 2       no spare  safe
+          pubsub         2 zones, needs 2    no spare  safe
+          frontend       2 of 3 up           degraded  -
+
+          why:      sessions  the replica on europe-west1-d was behind when it took over
+          pauses:   sessions               32 s
+                    checkout and frontend  2 min, because of orders-db
+                    catalog                about 60 s, because of search
+                    orders-db              2 min
+                    search                 about 60 s
+          assumes:  sessions keeps a majority of sentinels
+                    for orders-db, clients reconnect after a failover
+    - run: whatif gke-shop.yaml kill gke-b-2 gke-c-2
+      exit: 0
+      stdout: |
+        outage: if gke-b-2 and gke-c-2 fail, 4 of 7 services stop.
+
+          Service        Quorum              Now                    Data  In doubt
+          checkout       0 of 2 up           DOWN                   -     -
+          └ frontend     3 of 3 up           WAITS FOR checkout     -     -
+          search         1 in sync, needs 1  WAITS FOR its masters  safe  (2)
+            its masters  1 up, needs 2       DOWN                   safe  -
+          └ catalog      2 of 2 up           WAITS FOR search       -     (2)
+          sessions       primary + 1         running                safe  (1)
+          and 2 more: running
+
+          why:       frontend  it also waits for catalog
+          unknown:   (1)  the file doesn't say where sessions runs in its zone
+                     (2)  the file doesn't say how many copies search keeps on its 3 machines
+          risk:      (1)  if it runs in a domain that fails, the result is worse
+                     (2)  if it keeps the usual 2 copies, the result is worse
+          find out:  (1)  list where it runs, such as gke-b-1 instead of europe-west1-b
+                          or, if you know better, add: --assume placement
+                     (2)  write 'replication_factor: 2', or 3 if each machine has a copy
+                          or, if you know better, add: --assume elasticsearch-copies
+          way out:   checkout           bring back gke-b-2 or gke-c-2
+                                        or redeploy it on gke-b-1
+                     masters of search  force a quorum on gke-d-1 (may lose recent writes)
+                     search             bring back gke-b-2 or gke-c-2
+          more:      'faultline revive' has the recovery plan and its precautions
+    - run: batches gke-shop.yaml
+      exit: 0
+      stdout: |
+        3 of 5 nodes can be drained, in 2 batches.
+
+          Batch  Nodes                  Without a spare
+          1      all of europe-west1-c  checkout, catalog and search
+          2      gke-d-1                search
+
+          why:       the plan is cautious, because something is unknown
+          unknown:   the file doesn't say where sessions runs in its zone
+          find out:  list where it runs, such as gke-b-1 instead of europe-west1-b
+                     or, if you know better, add: --assume placement
+          never:     gke-b-1 and gke-b-2  for any one of them, can't tell whether it is safe
+          then:      let the replicas of each batch catch up before the next one
+
+- name: gallery-hetzner
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-hetzner
+  steps:
+    - run: check hetzner.yaml
+      exit: 1
+      stdout: |
+        hetzner.yaml:32:15: error[FL204] 'rails' stops if fsn1 fails
+           |
+        32 |     survive: [location]
+           |               ^~~~~~~~
+           = why: it needs redis
+                  redis runs only on app1
+           = fix: add a replica of redis on app2
+           = how: start a server there with replicaof
+
+        hetzner.yaml:16:15: error[FL202] 'postgres' loses recent writes if fsn1 fails
+           |
+        16 |     survive: [location]
+           |               ^~~~~~~~
+           = why: its primary is there, and the other copies can lag by 30 s
+           = fix: set 'synchronous_mode: true' for postgres
+           = how: patronictl edit-config --set synchronous_mode=true
+           = cost: commits wait for a standby
+           = or: to accept the risk, set 'may_lose: 30s' for postgres
+
+          If one fails  server                     location
+          etcd          pauses 2 s               ✓ pauses 2 s
+          postgres      loses 30 s, pauses 40 s  ✕ loses 30 s, pauses 40 s
+          pgbackrest    DOWN, data offline         DOWN, data offline
+          haproxy       pauses 6 s               ✓ pauses 6 s
+          redis         DOWN, data offline         DOWN, data offline
+          └ rails       WAITS FOR redis          ✕ WAITS FOR redis
+          grafana       DOWN                       DOWN
+
+          assumes:  redis always has a majority of sentinels
+          more:     faultline suggest hetzner.yaml
+                    --verbose shows how to verify the assumptions
+
+        failed: 2 of 4 requirements are missed
+    - run: can hetzner.yaml drain db1
+      exit: 0
+      stdout: |
+        yes: db1 can be drained. 2 services would have no spare.
+
+          Service     Quorum         Then
+          etcd        2 up, needs 2  no spare
+          postgres    1 up, needs 1  no spare
+          pgbackrest  1 up, needs 1  running
+          rails       2 of 2 up      running
+
+          risk:      if db2 fails meanwhile, the data of postgres is offline
+          optional:  postgres  switch over first, to time the pause:
+                                 patronictl switchover
+          keep up:   db2 and mon1
+          pauses:    postgres              8 s
+                     pgbackrest and rails  8 s, because of postgres
+          assumes:   for postgres, Patroni isn't paused
+                     check that pause is 'false' or not set: patronictl show-config
+    - run: can hetzner.yaml drain db2
+      exit: 0
+      stdout: |
+        yes: db2 can be drained. 2 services would have no spare.
+
+          Service   Quorum         Then
+          etcd      2 up, needs 2  no spare
+          postgres  1 up, needs 1  no spare
+
+          risk:     if db1 fails meanwhile, the data of postgres is offline
+          keep up:  db1 and mon1
+    - run: can hetzner.yaml drain mon1
+      exit: 1
+      stdout: |
+        no: mon1 can't be drained. grafana would stop.
+
+          Service  Quorum         Then
+          grafana  0 of 1 up      DOWN
+          etcd     2 up, needs 2  no spare
+
+          first:    move grafana from mon1 to a new machine in location nbg1
+          instead:  db1, lb1 or nbg1 can be drained
+                    if the outage is acceptable, add: --may-stop grafana
+    - run: whatif hetzner.yaml kill fsn1
+      exit: 0
+      stdout: |
+        outage: if fsn1 fails, 2 of 7 services stop, postgres loses writes.
+
+          Service     Quorum         Now              Data
+          redis       0 up, needs 1  DOWN             OFFLINE
+          └ rails     1 of 2 up      WAITS FOR redis  -
+          postgres    1 up, needs 1  no spare         LOST 30 s
+          etcd        2 up, needs 2  no spare         safe
+          haproxy     1 of 2 up      no spare         -
+          pgbackrest  1 up, needs 1  running          safe
+          grafana     1 of 1 up      running          -
+
+          why:      postgres  it went on without the replicas that had its latest writes
+          way out:  redis  bring back fsn1 (loses up to 1 h)
+          pauses:   postgres    40 s
+                    pgbackrest  40 s, because of postgres
+                    etcd        2 s
+                    haproxy     6 s
+    - run: whatif hetzner.yaml isolate fsn1 then heal
+      exit: 0
+      stdout: |
+        outage: after 2 steps, rails stops, postgres loses writes.
+
+          Service   Quorum                 Now                 Data
+          rails     side 1: 1 of 2 up      WAITS FOR postgres  -
+          postgres  side 2: 1 up, needs 1  no spare            LOST 30 s
+          redis     1 up, needs 1          CUT OFF             safe
+          etcd      side 2: 2 up, needs 2  no spare            safe
+          haproxy   side 2: 1 of 2 up      degraded            -
+          and 2 more: running
+
+          no effect:  'heal': 'heal' doesn't end a network partition; use 'join fsn1'
+          sides:      1: fsn1           clients can write only to haproxy and redis
+                      2: nbg1 and hel1  clients can write only to etcd, postgres, pgbackrest, haproxy and grafana
+          why:        rails     it can't reach postgres across the partition
+                      postgres  it resumed without its latest writes in an earlier step
+          way out:    rails  end the partition
+          earlier:    1. isolate fsn1  outage: rails stops, postgres loses writes
+    - run: batches hetzner.yaml
+      exit: 0
+      stdout: |
+        5 of 8 servers can be drained, in 2 batches.
+
+          Batch  Servers         Writes pause  Without a spare
+          1      db2, lb2                   -  etcd, postgres and haproxy
+          2      db1, lb1, app2           8 s  etcd, postgres, haproxy and rails
+
+          never:  app1        redis would stop
+                  mon1        grafana would stop
+                  storagebox  pgbackrest would stop
+                  to accept that, add:
+                    --may-stop redis --may-stop rails --may-stop grafana --may-stop pgbackrest
+          then:   let the replicas of each batch catch up before the next one
+    - run: suggest hetzner.yaml
+      exit: 0
+      stdout: |
+        no move helps: 2 services need another change.
+
+          Service   Misses             Why
+          redis     survive: location  it has only 1 replica
+          postgres  survive: location  'postgres' loses recent writes if fsn1 fails
+          rails     survive: location  it needs redis
+
+          fix:  set 'synchronous_mode: true' for postgres
+                  how: patronictl edit-config --set synchronous_mode=true
+                  cost: commits wait for a standby
+                to accept the risk, set 'may_lose: 30s' for postgres
+                add a replica of redis on app2
+                  how: start a server there with replicaof
+
+- name: gallery-homelab
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-homelab
+  steps:
+    - run: check homelab.yaml
+      exit: 0
+      stdout: |
+        homelab.yaml:11:13: note[FL418] 'ceph-pool' counts as down without 'ceph-mon'
+           |
+        11 |     needs: [ceph-mon]
+           |             ^~~~~~~~
+           = why: a dependency without a mode stops the service
+                  in reality, it keeps running, and only can't replace a failed leader or member
+           = fix: write 'needs: {ceph-mon: freeze}'
+
+          If one fails      node
+          ceph-mon          pauses 2 s
+          ceph-pool       ✓ pauses 32 s
+          k3s             ✓ pauses 2 s
+          home-assistant  ✓ pauses 2 min
+          pihole          ✓ pauses 4 s
+          media             DOWN, data offline
+          └ jellyfin        WAITS FOR media
+
+          more:  faultline explain FL418
+
+        passed: 4 of 4 requirements are met (1 note)
+    - run: can homelab.yaml drain pve1
+      exit: 1
+      stdout: |
+        no: pve1 can't be drained. home-assistant would pause.
+
+          Service         Quorum              Then
+          home-assistant  2 up, needs 2       pauses 2 min
+          ceph-mon        2 up, needs 2       no spare
+          ceph-pool       2 in sync, needs 2  no spare
+          k3s             2 up, needs 2       no spare
+          pihole          1 of 2 up           no spare
+
+          first:    to avoid the pause of home-assistant:
+                      ha-manager crm-command node-maintenance enable NODE
+          instead:  if the pause is acceptable, add: --pause 2m
+    - run: can homelab.yaml drain nas
+      exit: 1
+      stdout: |
+        no: nas can't be drained. 2 services would stop.
+
+          Service     Quorum         Then
+          media       0 up, needs 1  DOWN
+          └ jellyfin  2 of 2 up      WAITS FOR media
+
+          first:    move media from nas to pve1
+          instead:  if the outage is acceptable, add:
+                      --may-stop media --may-stop jellyfin
+    - run: whatif homelab.yaml kill pve1 then kill pve2
+      exit: 0
+      stdout: |
+        outage: after 2 steps, 6 of 7 services stop.
+
+          Service         Quorum              Now            Data
+          ceph-mon        1 up, needs 2       DOWN           safe
+          ceph-pool       1 in sync, needs 2  DOWN           safe
+          k3s             1 up, needs 2       DOWN           safe
+          └ jellyfin      1 of 2 up           WAITS FOR k3s  -
+          home-assistant  1 up, needs 2       DOWN           -
+          pihole          0 of 2 up           DOWN           -
+          media           1 up, needs 1       running        safe
+
+          way out:  ceph-mon and k3s  bring back pve1 or pve2
+                                      or force a quorum on pve3 (may lose recent writes)
+                    ceph-pool         bring back pve1 or pve2
+                                      or after ceph-mon, lower its quorum (new writes have fewer copies)
+                    home-assistant    bring back pve1 or pve2
+                                      or after ceph-pool, force a quorum on pve3
+                    pihole            bring back pve1 or pve2
+                                      or recreate it on nas
+          earlier:  1. kill pve1  pause: 2 of 7 services pause
+          more:     'faultline revive' has the recovery plan and its precautions
+    - run: revive homelab.yaml --after 'kill pve1 pve2 nas'
+      exit: 0
+      stdout: |
+        recoverable: 7 services can run again, in 2 steps.
+
+          Step  Action           Restores
+          1     bring back pve1  5 services
+          2     bring back nas   2 services
+
+          first:    wait for this if you can, because it loses nothing
+          instead:  bring back pve2 and nas
+
+        Without pve1, pve2 and nas, 5 of 7 services can run again, in about 1 h 35 min.
+
+          gone:        media  no complete copy or backup is left
+          stays down:  jellyfin  it needs media
+          first:       fence pve1, pve2 and nas, so that nothing there runs or restarts
+                       keep a copy of each survivor's data
+
+          Step  Action                                    Loses          Done after
+          1     force a quorum of ceph-mon on pve3        recent writes  30 min
+                  risk:    the loss has no bound: it is whatever the survivors lack
+                  manual:  Ceph documentation, Removing Monitors from an Unhealthy Cluster
+
+                force a quorum of k3s on pve3             recent writes  30 min
+                  risk:    the loss has no bound: it is whatever the survivors lack
+                  manual:  etcd documentation 3.6, Disaster recovery
+
+                recreate pihole on pve3                   nothing        30 min
+          2     lower the quorum of ceph-pool             nothing        1 h
+                  risk:    new writes have fewer copies
+                  manual:  Ceph documentation, Pools
+
+          3     force a quorum of home-assistant on pve3  nothing        1 h 35 min
+                  manual:  Proxmox VE Administration Guide, Cluster Manager
+
+          then:     ceph-mon, k3s, pihole and home-assistant
+                               rebuild the old members before clients can reach them
+                    ceph-pool  raise the quorum again once there are enough replicas
+          assumes:  a person needs 30 min for ceph-mon, k3s, pihole and 2 more; set 'operator'
+                    there is room for pihole, or for new machines nearby
+    - run: batches homelab.yaml
+      exit: 0
+      stdout: |
+        No node can be drained.
+
+          never:  pve1, pve2 and pve3  for any one of them, home-assistant would pause for 2 min
+                  nas                  media would stop
+                  to accept that, add: --may-stop media --may-stop jellyfin --pause 2m
+
+- name: gallery-saas
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-saas
+  steps:
+    - run: check saas.yaml
+      exit: 1
+      stdout: |
+        saas.yaml:13:15: error[FL201] 'dns' stops if us-east-1 fails
+           = why: it needs api, which waits for vault
+                  vault has all its replicas there
+           = also stops: api
+           = fix: move vault from use1b to usw2c
+           = and: move vault from use1c to euw1c
+           = how: join and unseal a new server, then remove the old one
+           = cost: vault replicates to another region
+
+        saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails
+           = why: it has only standbys left, and failover is manual
+           = fix: to accept the risk, set 'survive: {data: [region]}' and 'may_lose: 1s' for billing-db
+
+        saas.yaml:39:15: error[FL204] 'billing' stops if stripe-api fails
+           = why: it needs stripe
+                  stripe runs only on internet
+           = lacks: a new zone in internet for stripe
+
+        saas.yaml:26:15: error[FL202] 'sessions' loses recent writes if us-east-1 fails
+           = why: the replica there can acknowledge a write before the others have it
+           = fix: set 'system: dynamodb-mrsc' for sessions
+           = how: copy the data to a new global table with strong consistency
+           = cost: exactly three regions; no transactions or TTL; slower writes
+           = or: to accept the risk, set 'may_lose: 1s' for sessions
+
+        saas.yaml:34:15: error[FL202] 'billing-db' loses recent writes if us-east-1 fails
+           = why: its primary is there, and the other copies can lag by 1 s
+           = fix: to accept the risk, set 'may_lose: 1s' for billing-db
+
+          If one fails    zone                region
+          main-db         pauses 9 s        ✓ pauses 9 s
+          sessions        ok                ✕ SOME REQUESTS FAIL, loses 1 s
+          vault         ✓ pauses 15 s         DOWN, data offline
+          └ api           pauses 15 s       ✕ WAITS FOR vault
+            └ dns         pauses 15 s       ✕ WAITS FOR api
+          billing-db      pauses 60 s       ✕ DOWN
+          stripe          DOWN                DOWN
+          └ billing     ✕ WAITS FOR stripe    WAITS FOR billing-db
+          events        ✓ pauses 9 s          DOWN, data offline
+
+          assumes:  main-db has a copy on each of the 5 machines; CockroachDB keeps 3 replicas by default (replication_factor)
+                    events always has a majority of controllers
+                    for billing-db, clients reconnect after a failover
+          more:     faultline suggest saas.yaml
+                    --verbose shows each finding and assumption
+
+        failed: 5 of 8 requirements are missed
+    - run: can saas.yaml drain use1a
+      exit: 1
+      stdout: |
+        no: use1a can't be drained. 2 services would pause.
+
+          Service     Quorum              Then
+          billing-db  1 in sync, needs 1  pauses 30 s
+          └ billing   1 of 2 up           pauses 30 s
+          sessions    2 zones, needs 2    no spare
+          vault       2 up, needs 2       no spare
+          events      2 in sync, needs 2  no spare
+          api         5 of 6 up           degraded
+          main-db     4 up, needs 3       degraded
+
+          instead:  use1b, use1c, usw2a or usw2b can be drained
+                    if the pause is acceptable, add: --pause 30s
+          assumes:  use1a leads billing-db, because it is listed first
+    - run: can saas.yaml drain use1a --pause 30s
+      exit: 0
+      stdout: |
+        yes: use1a can be drained. 5 services would have no spare.
+
+          Service     Quorum              Then
+          sessions    2 zones, needs 2    no spare
+          vault       2 up, needs 2       no spare
+          billing-db  1 in sync, needs 1  no spare
+          billing     1 of 2 up           no spare
+          events      2 in sync, needs 2  no spare
+          api         5 of 6 up           degraded
+          main-db     4 up, needs 3       degraded
+
+          unknown:  the file doesn't say how many copies main-db keeps on its 5 machines
+          risk:     if it keeps the usual 3 copies, main-db has no spare
+                    if use1b fails meanwhile, only a lagging copy of billing-db is left
+          keep up:  use1b, use1c and usw2a
+          then:     let the restarted members of vault vote again: vault operator unseal
+          pauses:   billing-db  30 s
+                    billing     30 s, because of billing-db
+          assumes:  events keeps a majority of controllers
+                    for billing-db, clients reconnect after a failover
+    - run: can saas.yaml drain eu-west-1
+      exit: 1
+      stdout: |
+        no: eu-west-1 can't be drained. dns would pause.
+
+          Service   Quorum          Then
+          dns       2 of 3 up       pauses 2 min 30 s
+          api       4 of 6 up       degraded
+          main-db   4 up, needs 3   degraded
+          sessions  2 of 3 regions  degraded
+
+          first:    to avoid the pause of dns:
+                      take the endpoint out of the records, and wait for the TTL
+          instead:  if the pause is acceptable, add: --pause 3m
+    - run: whatif saas.yaml kill us-east-1
+      exit: 0
+      stdout: |
+        outage: if us-east-1 fails, 6 of 9 services stop.
+
+          Service     Quorum              Now                   Data
+          vault       0 up, needs 2       DOWN                  OFFLINE
+          └ api       4 of 6 up           WAITS FOR vault       -
+            └ dns     2 of 3 up           WAITS FOR api         -
+          events      0 in sync, needs 2  DOWN                  OFFLINE
+          billing-db  0 in sync, needs 1  DOWN                  may lose 1 s
+          └ billing   1 of 2 up           WAITS FOR billing-db  -
+          sessions    2 of 3 regions      SOME REQUESTS FAIL    may lose 1 s
+          main-db     3 up, needs 3       no spare              safe
+          stripe      1 of 1 up           running               -
+
+          why:      sessions  clients in us-east-1 have no local quorum
+                              recent writes may be only on the replicas that are down
+          way out:  vault       bring back us-east-1
+                                let the restarted members of vault vote again:
+                                  vault operator unseal
+                    events      bring back us-east-1 (loses up to 30 s)
+                    billing-db  bring back us-east-1
+                                or promote usw2a (loses up to 1 s, about 35 min)
+                    sessions    bring back us-east-1
+          pauses:   main-db  9 s
+          assumes:  each machine of main-db has a copy, not only the usual 3
+          more:     'faultline revive' has the recovery plan and its precautions
+    - run: whatif saas.yaml slow us-west-2 200ms
+      exit: 0
+      stdout: |
+        slow: if us-west-2 is slow, 3 of 9 services are slower.
+
+          Service   Quorum          Now            Data
+          dns       3 of 3 up       600 ms slower  -
+          api       6 of 6 up       600 ms slower  -
+          sessions  3 of 3 regions  600 ms slower  safe
+          and 6 more: running
+
+          why:      dns       api is slower
+                    api       sessions is slower
+                    sessions  one of its replicas is slow
+          slower:   only clients of the slow replicas of main-db, billing-db and billing may notice
+          assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
+    - run: worst saas.yaml
+      exit: 0
+      stdout: |
+        worst: if us-east-1 fails, 6 of 9 services stop, 4 have data at risk.
+
+          Level   Failure     Stops               Data at risk  Some requests fail
+          region  us-east-1   vault and 5 more    4 services    sessions
+          region  internet    stripe and billing  -             -
+          region  eu-west-1   -                   sessions      sessions
+          region  us-west-2   -                   sessions      sessions
+          zone    stripe-api  stripe and billing  -             -
+
+          why:     dns and api  wait for vault if us-east-1 fails
+                   billing      waits for stripe if stripe-api fails
+          pauses:  dns                     2 min 30 s if eu-west-1 fails
+                   billing-db and billing  60 s if use1a fails
+                   api and vault           15 s if use1a fails
+          more:    'faultline whatif' shows the causes of each, and how to recover
+
+- name: gallery-university
+  why: A whole company's setup. Read expected.out as its author would, after any change of wording.
+  fixture: gallery-university
+  steps:
+    - run: check university.yaml
+      exit: 1
+      stdout: |
+        university.yaml:14:15: error[FL201] 'slurmctld' stops if rack1 fails
+        university.yaml:14:15: error[FL202] 'slurmctld' loses recent writes if rack1 fails
+           = why: it loses its primary, and failover is manual
+           = fix: set 'ack: insync', 'failover: auto' and 'elect: 60s' for slurmctld
+           = and: set 'role: voter' for slurmctld on head2
+           = how: use a synchronous standby, if possible, and a failover manager
+           = cost: commits wait for a standby; the old primary needs fencing
+           = or: to accept the risk, set 'survive: {data: [rack]}' and 'may_lose: 1s' for slurmctld
+
+        university.yaml:31:15: error[FL201] 'scratch' stops if rack1 fails
+           = why: it has 4 of 6 replicas left, and needs 5 to write
+           = not tried: fixes take too long here; 'faultline suggest' tries more
+
+        university.yaml:21:15: error[FL202] 'ldap' loses recent writes if basement fails
+           = why: the replica there can acknowledge a write before the others have it
+           = fix: to accept the risk, set 'may_lose: 1s' for ldap
+
+        university.yaml:28:8: note[FL407] 'scratch' spans only two rooms
+
+          If one fails    node           rack           room
+          slurmctld       DOWN         ✕ DOWN           DOWN
+          └ compute       WAITS          WAITS          DOWN
+          slurmdb         DOWN           DOWN           DOWN
+          ldap            loses 1 s      loses 1 s    ✕ loses 1 s
+          home          ✓ pauses 16 s    pauses 16 s    DOWN
+          └ login       ✓ pauses 16 s    pauses 16 s    WAITS
+          scratch         pauses 32 s  ✕ DOWN           DOWN
+
+          assumes:  slurmctld has a person who promotes the passive side
+                    home has all replicas in sync before a failure
+                    scratch always has a majority of monitors
+          more:     faultline suggest university.yaml
+                    --verbose shows each finding and assumption
+
+        failed: 3 of 5 requirements are missed (1 note)
+    - run: can university.yaml drain annex
+      exit: 1
+      stdout: |
+        no: annex can't be drained. 2 services would stop.
+
+          Service    Quorum            Then
+          scratch    4 nodes, needs 5  DOWN
+          └ compute  32 up, needs 16   WAITS FOR scratch
+          ldap       1 up, needs 1     no spare
+          login      1 of 2 up         no spare
+
+          first:  move scratch from osd6 to a new machine in rack1
+                    how: change the CRUSH map or rule; Ceph moves the data
+                  and more, because this remains:
+                    'scratch' loses its data if rack1 fails
+    - run: can university.yaml drain osd3
+      exit: 0
+      stdout: |
+        yes: osd3 can be drained. scratch would have no spare.
+
+          Service  Quorum            Then
+          scratch  5 nodes, needs 5  no spare
+
+          keep up:  osd1, osd2, osd4, osd5 and osd6
+    - run: can university.yaml drain head1
+      exit: 1
+      stdout: |
+        no: head1 can't be drained. 3 services would stop.
+
+          Service    Quorum              Then
+          slurmctld  primary down        DOWN
+          └ compute  32 up, needs 16     WAITS FOR slurmctld
+          slurmdb    0 up, needs 1       DOWN
+          home       1 in sync, needs 1  pauses 10 s
+          └ login    2 of 2 up           pauses 10 s
+          ldap       1 up, needs 1       no spare
+
+          first:    hand over slurmctld:
+                      stop writes, promote a standby, and let the old primary follow it
+                    move slurmdb from head1 to head2
+                      how: set up a standby there, then retire the old server
+                    and more, because this remains:
+                      home would pause
+          instead:  login1, osd1, osd2 or cn01 can be drained
+                    if the outage is acceptable, add: --may-stop slurmdb
+                      remains: home would pause
+                      remains: slurmctld has to hand over first
+          assumes:  head1 leads home, because it is listed first
+                    for slurmctld, a person who promotes the passive side
+                    if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'
+    - run: whatif university.yaml kill basement
+      exit: 0
+      stdout: |
+        outage: if basement fails, 6 of 7 services stop.
+
+          Service    Quorum              Now             Data
+          slurmctld  primary down        DOWN            OFFLINE
+          slurmdb    0 up, needs 1       DOWN            OFFLINE
+          home       0 in sync, needs 1  DOWN            OFFLINE
+          └ login    1 of 2 up           WAITS FOR home  -
+          scratch    2 nodes, needs 5    DOWN            OFFLINE
+          compute    0 up, needs 16      DOWN            -
+          ldap       1 up, needs 1       no spare        may lose 1 s
+
+          why:      ldap  recent writes may be only on the replicas that are down
+          way out:  bring back basement
+          pauses:   ldap  10 s
+          assumes:  for slurmctld, a person who promotes the passive side
+                    if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'
+    - run: whatif university.yaml kill rack2
+      exit: 0
+      stdout: |
+        outage: if rack2 fails, 2 of 7 services stop.
+
+          Service    Quorum              Now                Data
+          scratch    4 nodes, needs 5    DOWN               safe
+          └ compute  16 up, needs 16     WAITS FOR scratch  -
+          home       1 in sync, needs 1  no spare           safe
+          slurmctld  primary only        degraded           safe
+          login      2 of 2 up           running            -
+          and 2 more: running
+
+          way out:  scratch  bring back rack2
+                             or lower its quorum (new writes have fewer copies)
+          pauses:   home                 6 s
+                    slurmctld and login  6 s, because of home
+          assumes:  for home, writes don't need a majority
+                    check that quorum is 'off': drbdsetup show --show-defaults RESOURCE
+    - run: batches university.yaml
+      exit: 0
+      stdout: |
+        42 of 43 nodes can be drained, in 6 batches.
+
+          Batch  Nodes                                Without a spare
+          1      osd2, cn17, cn18, cn19, cn20, cn21,  scratch, login and compute
+                 cn22, cn23, cn24, cn25, cn26, cn27,
+                 cn28, cn29, cn30, cn31, cn32,
+                 login2
+          2      osd3                                 scratch
+          3      osd4                                 scratch
+          4      osd5                                 scratch
+          5      osd6                                 scratch
+          6      login1, osd1, cn01, cn02, cn03,      ldap, home, scratch, login and
+                 cn04, cn05, cn06, cn07, cn08, cn09,  compute
+                 cn10, cn11, cn12, cn13, cn14, cn15,
+                 cn16, head2, ldap2
+
+          never:  head1  slurmdb would stop
+          then:   let the replicas of each batch catch up before the next one

@@ -1,0 +1,948 @@
+- name: needs-pauses
+  files:
+    input.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {zone-a: [a1, a2], zone-b: [b1, b2], zone-c: [c1, c2]}
+      services:
+        postgres: {detect: 30s, elect: 10s, replicas: [a1, b1, c1]}
+        cache: {detect: 20s, elect: 0s, rto: 1m, replicas: [a1, b1, c1]}
+        app: {system: load-balancer, needs: [postgres, cache], replicas: [b2, c2]}
+        shop: {system: load-balancer, rto: 15s, survive: [zone], needs: [app], shards: {shop-1: [a2, b2], shop-2: [b2, c2]}}
+        slow: {system: load-balancer, detect: 40s, needs: {postgres: read-only}, replicas: [a2, b2]}
+        reader: {system: load-balancer, needs: {postgres: down}, replicas: [b2, c2]}
+        frozen: {system: load-balancer, needs: {postgres: freeze}, replicas: [b2, c2]}
+  steps:
+    - run: whatif --verbose input.yaml kill a1
+      exit: 0
+      stdout: |
+        pause: if a1 fails, 3 of 7 services pause.
+
+          Service         Quorum         Now       Data  RPO  RTO
+          postgres        2 up, needs 2  no spare  safe  0    40 s
+          cache           2 up, needs 2  no spare  safe  0    20 s
+          app             2 of 2 up      running   -     0    40 s
+          shop, 2 shards  2 of 2 up      running   -     0    40 s
+          slow            2 of 2 up      running   -     0    0
+          reader          2 of 2 up      running   -     0    0
+          frozen          2 of 2 up      running   -     0    0
+
+          why:      postgres and cache  2 of 3 replicas are up
+                                        losing one more can cause an outage
+          pauses:   postgres      40 s
+                                  detect 30 s + elect 10 s
+                    app and shop  40 s, because of postgres
+                                  wait for postgres 40 s
+                    cache         20 s
+                                  detect 20 s
+          leaders:  2 are re-elected
+                    b1 leads about 1 shard instead of 0
+    - run: whatif input.yaml kill a1 --fail-on outage --format json
+      exit: 1
+      stdout: |
+        {"faultline": 1, "file": "input.yaml", "killed": ["/zone-a/a1"], "drained": [], "cuts": [], "services": [
+          {"name": "postgres", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 40},
+          {"name": "cache", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 20},
+          {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 40},
+          {"name": "shop", "status": "ok", "groups": 2, "writes": {"yes": 2, "partial": 0, "no": 0}, "reads": {"yes": 2, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 2, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 40},
+          {"name": "slow", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0},
+          {"name": "reader", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0},
+          {"name": "frozen", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 2, "machines": [
+           {"domain": "/zone-b/b1", "before": 0, "now": 1},
+           {"domain": "/zone-c/c1", "before": 0, "now": 1}]}, "groups": [
+          {"service": "postgres", "name": "postgres", "replicas": 3, "live": 2, "leader": "/zone-b/b1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "2 of 3 replicas are up; losing one more can cause an outage"},
+          {"service": "cache", "name": "cache", "replicas": 3, "live": 2, "leader": "/zone-b/b1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 20, "why": "2 of 3 replicas are up; losing one more can cause an outage"},
+          {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "both instances are up"},
+          {"service": "shop", "name": "shop-1", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "both instances are up"},
+          {"service": "shop", "name": "shop-2", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "both instances are up"},
+          {"service": "slow", "name": "slow", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+          {"service": "reader", "name": "reader", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+          {"service": "frozen", "name": "frozen", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"}]}
+    - run: check input.yaml --format json
+      exit: 1
+      stdout: |
+        {"faultline": 1, "files": [
+          {"file": "input.yaml", "diagnostics": [
+            {"code": "FL410", "severity": "note", "line": 6, "column": 40, "service": "cache", "message": "'cache' has an 'rto', but no 'survive' to check it with", "details": ["'check' only tries the failures in 'survive'", "'can' and 'whatif' use the 'rto' anyway"], "hint": "list the failures, as in 'survive: [node]'"},
+            {"code": "FL302", "severity": "error", "line": 8, "column": 38, "service": "shop", "group": "shop-1", "domains": ["/zone-a"], "message": "'shop-1' pauses 40 s if zone-a fails", "details": ["'rto' allows 15 s", "the pause is wait for postgres 40 s"], "hint": "to accept the risk, set 'rto: 40s' for shop", "advice": [
+              {"kind": "accept", "edits": [
+                {"do": "set", "service": "shop", "key": "rto", "value": "40s"}]}]}], "services": [
+            {"name": "postgres", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": 1, "node": 1}}},
+            {"name": "cache", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": 1, "node": 1}}},
+            {"name": "app", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
+            {"name": "shop", "groups": 2, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
+            {"name": "slow", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
+            {"name": "reader", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
+            {"name": "frozen", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}}]}], "summary": {"errors": 1, "warnings": 0, "notes": 1}}
+    - run: can input.yaml kill a1
+      exit: 1
+      stdout: |
+        no: a1 can't be killed. 3 services would pause.
+
+          Service           Quorum         Then
+          postgres          2 up, needs 2  pauses 40 s
+          └ app             2 of 2 up      pauses 40 s
+          └ shop, 2 shards  2 of 2 up      pauses 40 s
+          cache             2 up, needs 2  no spare
+
+          instead:  b1 or zone-c can be killed
+                    if the pause is acceptable, add: --pause 40s
+          assumes:  a1 leads postgres, because it is listed first
+    - run: can input.yaml kill a1 --pause 1m
+      exit: 0
+      stdout: |
+        yes: a1 can be killed. 2 services would have no spare.
+
+          Service         Quorum         Then
+          postgres        2 up, needs 2  no spare
+          cache           2 up, needs 2  no spare
+          app             2 of 2 up      running
+          shop, 2 shards  2 of 2 up      running
+
+          keep up:  b1 and c1
+          pauses:   postgres      40 s
+                    cache         20 s
+                    app and shop  40 s, because of postgres
+    - run: worst input.yaml
+      exit: 0
+      stdout: |
+        pause: if a1 fails, postgres pauses 40 s. Nothing worse happens.
+
+          pauses:  postgres           40 s if a1 fails
+                   slow               40 s if a2 fails
+                   cache              20 s if a1 fails
+                   reader and frozen  6 s if b2 fails
+                   app and shop       40 s if zone-a fails, waiting for postgres
+    - run: worst input.yaml --top 1
+      exit: 0
+      stdout: |
+        pause: if a1 fails, postgres pauses 40 s. Nothing worse happens.
+
+          pauses:  postgres  40 s if a1 fails
+                   app       40 s if zone-a fails, waiting for postgres
+          more:    a larger --top names more services that pause
+                   --top 2 names every service that waits for another
+    - run: worst input.yaml --level node --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "input.yaml", "level": "node", "size": 1, "proven": true, "worst": {"writes": [], "reads": [], "data": []}, "outages": [
+          {"service": "app", "domain": "/zone-a/a1", "no_writes_s": 40, "because_of": "postgres"},
+          {"service": "shop", "domain": "/zone-a/a1", "no_writes_s": 40, "because_of": "postgres"}]}
+    - run: render --keys '' input.yaml
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   1 requirement is missed.
+         ┏━ zone-a ━━━━━━━━━━━━━━━┓ ╭─ zone-b ──────────────╮ ╭─ zone-c ──────────────╮
+         ┃ a1!                    ┃ │ b1                    │ │ c1                    │
+         ┃ a2!                    ┃ │ b2!                   │ │ c2                    │
+         ┗━━━━━ would pause 40 s ━┛ ╰──── would pause 40 s ─╯ ╰─────────── no outage ─╯
+         !        weak spot: its failure alone already does damage
+
+         Service   Now      If zone-a fails
+         postgres  running  pauses 40 s
+         cache     running  no spare, pauses 20 s
+         app       running  pauses 40 s
+         shop      running  pauses 40 s
+         slow      running  pauses 40 s
+         reader    running  running
+         frozen    running  running
+         If zone-a is shut down instead: no outage
+
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────────────────────────
+         ←↑↓→ choose   K kill zone-a   S fix   D shut it down   ? help   q quit
+    - run: render input.yaml --keys 6jjj
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   1 requirement is missed.
+          Services   What is the worst if one fails?
+         Service   node         zone
+         postgres  pauses 40 s  pauses 40 s
+         cache     pauses 20 s  pauses 20 s
+         app       pauses 40 s  pauses 40 s
+        >shop      pauses 40 s  ✕ pauses 40 s
+         slow      pauses 40 s  pauses 40 s
+         reader    pauses 6 s   pauses 6 s
+         frozen    pauses 6 s   pauses 6 s
+
+         ─ shop ───────────────────────────────────────────────────────────────────────
+         Met while everything is up: survive zone.
+         missed:  rto 15 s: pauses 40 s with zone-a
+         risk:    if a1 fails: pauses 40 s
+                  if zone-a fails: pauses 40 s
+
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────────────────────────
+         ↑↓ choose   Enter details   S fix   ? help   Esc back
+    - run: render input.yaml --panel why
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   1 requirement is missed.
+         ─ Problems ───────────────────────────────────────────────────────────────────
+        > Nothing is down or at risk.
+
+          zone-a (zone)
+          If it fails: 5 shards pause 40 s
+            Service   Quorum         Then
+            postgres  2 up, needs 2  pauses 40 s
+            └ shop-1  1 of 2 up      pauses 40 s
+            └ shop-2  2 of 2 up      pauses 40 s
+            └ app     2 of 2 up      pauses 40 s
+            slow      1 of 2 up      pauses 40 s
+            cache     2 up, needs 2  no spare
+          If it is shut down: no outage
+          shop misses a requirement: it must be back within 15 s
+            'rto' allows 15 s
+            fix: to accept the risk, set 'rto: 40s' for shop
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────────────────────────
+         ↑↓ choose   Esc back   S fix   w worst failures   ? help   q quit
+    - run: render input.yaml --panel timeline kill a1
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          PAUSE   3 of 7 services pause.  a1 failed.
+         Step                        postgres             cache                5 more
+         0   start                   running              running
+        >1   kill a1  here           pauses 40 s          no spare
+         ─ Details ────────────────────────────────────────────────────────────────────
+          Step 1, kill a1: 3 of 7 services pause.
+          Service         Quorum         Now       Data
+          postgres        2 up, needs 2  no spare  safe
+          cache           2 up, needs 2  no spare  safe
+          app             2 of 2 up      running   -
+          shop, 2 shards  2 of 2 up      running   -
+          and 3 more: running
+
+          Recovery     right after the step, 3 of 8 shards accepted writes
+          postgres     ━━━━━━━━  40 s           detect 30 s, elect 10 s
+          app          ━━━━━━━━  40 s           wait for postgres 40 s
+          shop         ━━━━━━━━  40 s           wait for postgres 40 s
+          cache        ━━━━      20 s           detect 20 s
+
+
+
+         ─ start › kill a1 ────────────────────────────────────────────────────────────
+         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+
+- name: render-doubt
+  files:
+    input.yaml: |
+      faultline: 1
+      levels: [dc, host]
+      topology: {dc1: [r1, r2], dc2: [r3]}
+      services:
+        cache: {system: redis-sentinel, replicas: [r1, r2, r3]}
+  steps:
+    # the sentinels could be in dc1, so the failover is in doubt
+    - run: render input.yaml kill dc1
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+
+          DATA LOSS   cache loses writes.  dc1 failed.
+
+                      ╭─── dc1 ✕ ───╮ ╭ dc2 ╮
+                      r1 ✕    r2 ✕    r3      Quorum               Now
+         cache ?      ✕       ✕       ★       primary only         LOST 1 s
+         would stop                   1*      services if that host fails
+
+         ★ leader  ✕ dead  ? in doubt  * data or requests at risk
+
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         cache      LOST 1 s
+         why:       the replica on r3 was behind when it took over
+         unknown:   cache needs a majority of sentinels, which the file lacks
+         risk:      if they run on the same machines, the result is worse
+         find out:  run: redis-cli -p 26379 SENTINEL SENTINELS NAME
+                    or add them with the system redis-sentinels, and needs: {sentinels:
+                    freeze}
+                    or, if you know better, add: --assume redis-sentinel-sentinels
+         pauses:    32 s
+
+         ─ start › kill dc1 ───────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill r3   u undo   Enter its shards   w worst   ? help   q quit
+    # one host can have only one of them
+    - run: render input.yaml kill r1
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+
+          DATA LOSS   cache loses writes.  r1 failed.
+
+                      ╭──── dc1 ────╮ ╭ dc2 ╮
+                      r1 ✕    r2      r3      Quorum               Now
+         cache ?      ✕       ★       ○       primary + 1          LOST 1 s
+         would stop           0*      0       services if that host fails
+
+         ★ leader  ○ standby  ✕ dead  ? in doubt  * data or requests at risk
+
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         cache     LOST 1 s
+         why:      the replica on r2 was behind when it took over
+         pauses:   32 s
+         assumes:  cache keeps a majority of sentinels
+
+
+
+
+
+
+         ─ start › kill r1 ────────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill r2   u undo   Enter its shards   w worst   ? help   q quit
+
+- name: move-stubs-1
+  why: "While a replica is moved, verdicts and latencies must not be cut to stubs: 'm…' is met or missed, '8…' is 80 ms."
+  yaml: |
+    faultline: 1
+    title: Payments platform
+    levels: [region, az, rack, node]
+    topology:
+      us-east-1:
+        us-east-1a:
+          ea-r1: [ea11, ea12]
+          ea-r2: [ea21, ea22]
+        us-east-1b:
+          eb-r1: [eb11, eb12]
+          eb-r2: [eb21, eb22]
+        us-east-1c:
+          ec-r1: [ec11, ec12]
+          ec-r2: [ec21, ec22]
+      us-west-2:
+        us-west-2a:
+          wa-r1: [wa11, wa12]
+          wa-r2: [wa21, wa22]
+        us-west-2b:
+          wb-r1: [wb11, wb12]
+          wb-r2: [wb21, wb22]
+        us-west-2c:
+          wc-r1: [wc11, wc12]
+          wc-r2: [wc21, wc22]
+      eu-central-1:
+        eu-central-1a:
+          fa-r1: [fa11, fa12]
+          fa-r2: [fa21, fa22]
+        eu-central-1b:
+          fb-r1: [fb11, fb12]
+          fb-r2: [fb21, fb22]
+        eu-central-1c:
+          fc-r1: [fc11, fc12]
+          fc-r2: [fc21, fc22]
+    services:
+      etcd: {system: etcd, survive: [az], replicas: [ea11, eb11, ec11]}
+      vault: {system: vault, survive: [az], replicas: [ea12, ea21, eb12]}
+      zookeeper: {system: zookeeper, survive: [region], replicas: [ea11, eb21, wa11, wb11, fa11]}
+      ledger-db: {system: cockroachdb, survive: [region], replicas: [ea22, eb22, ec22, wa22, fa22]}
+      users-db:
+        system: postgres-patroni
+        needs: {etcd: read-only}
+        survive: [az]
+        replicas: [ea21, eb21, {at: wa21, role: backup}]
+      events:
+        system: kafka
+        needs: [zookeeper]
+        min_insync: 2
+        survive: [az]
+        shards:
+          events-0: [ea11, eb11, ec11]
+          events-1: [eb12, ec12, ea12]
+          events-2: [ec21, ec22, ea21]
+      cache: {system: redis-sentinel, replicas: [ea12, eb12]}
+      search: {system: elasticsearch, replicas: [wa11, wb11]}
+      objects: {system: ceph, survive: [az], replicas: [fa11, fb11, fc11]}
+      auth: {system: stateless, needs: [vault, users-db], survive: [az], replicas: [ea11, eb11, wa11, fa11]}
+      payments: {system: stateless, needs: [auth, ledger-db, events], survive: [az], replicas: [ea12, eb12, wa12, fa12]}
+      checkout: {system: stateless, needs: [payments, cache], survive: [az], replicas: [ea21, ec21, wb21, fb21]}
+      catalog: {system: stateless, needs: [search, objects], replicas: [wa12, wc12, fc12]}
+      notifications: {system: stateless, needs: [events], replicas: [ec12]}
+      api-gateway: {system: load-balancer, needs: [checkout, catalog], survive: [az], replicas: [ea22, eb22, wa22, wb22, fa22, fb22]}
+  run: render FILE --panel replicas --keys '<Down>M'
+  exit: 0
+  not_text: ['\sm…', '\s\d+\.?…']
+
+- name: move-marks-1
+  why: vault has 3 replicas, 2 of them in 1a. Picking one up must not hide the other.
+  yaml: |
+    faultline: 1
+    title: Payments platform
+    levels: [region, az, rack, node]
+    topology:
+      us-east-1:
+        us-east-1a:
+          ea-r1: [ea11, ea12]
+          ea-r2: [ea21, ea22]
+        us-east-1b:
+          eb-r1: [eb11, eb12]
+          eb-r2: [eb21, eb22]
+        us-east-1c:
+          ec-r1: [ec11, ec12]
+          ec-r2: [ec21, ec22]
+      us-west-2:
+        us-west-2a:
+          wa-r1: [wa11, wa12]
+          wa-r2: [wa21, wa22]
+        us-west-2b:
+          wb-r1: [wb11, wb12]
+          wb-r2: [wb21, wb22]
+        us-west-2c:
+          wc-r1: [wc11, wc12]
+          wc-r2: [wc21, wc22]
+      eu-central-1:
+        eu-central-1a:
+          fa-r1: [fa11, fa12]
+          fa-r2: [fa21, fa22]
+        eu-central-1b:
+          fb-r1: [fb11, fb12]
+          fb-r2: [fb21, fb22]
+        eu-central-1c:
+          fc-r1: [fc11, fc12]
+          fc-r2: [fc21, fc22]
+    services:
+      etcd: {system: etcd, survive: [az], replicas: [ea11, eb11, ec11]}
+      vault: {system: vault, survive: [az], replicas: [ea12, ea21, eb12]}
+      zookeeper: {system: zookeeper, survive: [region], replicas: [ea11, eb21, wa11, wb11, fa11]}
+      ledger-db: {system: cockroachdb, survive: [region], replicas: [ea22, eb22, ec22, wa22, fa22]}
+      users-db:
+        system: postgres-patroni
+        needs: {etcd: read-only}
+        survive: [az]
+        replicas: [ea21, eb21, {at: wa21, role: backup}]
+      events:
+        system: kafka
+        needs: [zookeeper]
+        min_insync: 2
+        survive: [az]
+        shards:
+          events-0: [ea11, eb11, ec11]
+          events-1: [eb12, ec12, ea12]
+          events-2: [ec21, ec22, ea21]
+      cache: {system: redis-sentinel, replicas: [ea12, eb12]}
+      search: {system: elasticsearch, replicas: [wa11, wb11]}
+      objects: {system: ceph, survive: [az], replicas: [fa11, fb11, fc11]}
+      auth: {system: stateless, needs: [vault, users-db], survive: [az], replicas: [ea11, eb11, wa11, fa11]}
+      payments: {system: stateless, needs: [auth, ledger-db, events], survive: [az], replicas: [ea12, eb12, wa12, fa12]}
+      checkout: {system: stateless, needs: [payments, cache], survive: [az], replicas: [ea21, ec21, wb21, fb21]}
+      catalog: {system: stateless, needs: [search, objects], replicas: [wa12, wc12, fc12]}
+      notifications: {system: stateless, needs: [events], replicas: [ec12]}
+      api-gateway: {system: load-balancer, needs: [checkout, catalog], survive: [az], replicas: [ea22, eb22, wa22, wb22, fa22, fb22]}
+  run: render FILE --panel replicas --keys '<Down>M'
+  exit: 0
+  not_text: ['(?m)^ ?vault[^●★◌\d\n]*[●★◌][^●★◌\d\n]*[●★◌][^●★◌\d\n]*3 up']
+
+- name: edit-jumps-1
+  why: 'An edit must keep the columns: all three regions with their zones, as before it.'
+  yaml: |
+    faultline: 1
+    title: Payments platform
+    levels: [region, az, rack, node]
+    topology:
+      us-east-1:
+        us-east-1a:
+          ea-r1: [ea11, ea12]
+          ea-r2: [ea21, ea22]
+        us-east-1b:
+          eb-r1: [eb11, eb12]
+          eb-r2: [eb21, eb22]
+        us-east-1c:
+          ec-r1: [ec11, ec12]
+          ec-r2: [ec21, ec22]
+      us-west-2:
+        us-west-2a:
+          wa-r1: [wa11, wa12]
+          wa-r2: [wa21, wa22]
+        us-west-2b:
+          wb-r1: [wb11, wb12]
+          wb-r2: [wb21, wb22]
+        us-west-2c:
+          wc-r1: [wc11, wc12]
+          wc-r2: [wc21, wc22]
+      eu-central-1:
+        eu-central-1a:
+          fa-r1: [fa11, fa12]
+          fa-r2: [fa21, fa22]
+        eu-central-1b:
+          fb-r1: [fb11, fb12]
+          fb-r2: [fb21, fb22]
+        eu-central-1c:
+          fc-r1: [fc11, fc12]
+          fc-r2: [fc21, fc22]
+    services:
+      etcd: {system: etcd, survive: [az], replicas: [ea11, eb11, ec11]}
+      vault: {system: vault, survive: [az], replicas: [ea12, ea21, eb12]}
+      zookeeper: {system: zookeeper, survive: [region], replicas: [ea11, eb21, wa11, wb11, fa11]}
+      ledger-db: {system: cockroachdb, survive: [region], replicas: [ea22, eb22, ec22, wa22, fa22]}
+      users-db:
+        system: postgres-patroni
+        needs: {etcd: read-only}
+        survive: [az]
+        replicas: [ea21, eb21, {at: wa21, role: backup}]
+      events:
+        system: kafka
+        needs: [zookeeper]
+        min_insync: 2
+        survive: [az]
+        shards:
+          events-0: [ea11, eb11, ec11]
+          events-1: [eb12, ec12, ea12]
+          events-2: [ec21, ec22, ea21]
+      cache: {system: redis-sentinel, replicas: [ea12, eb12]}
+      search: {system: elasticsearch, replicas: [wa11, wb11]}
+      objects: {system: ceph, survive: [az], replicas: [fa11, fb11, fc11]}
+      auth: {system: stateless, needs: [vault, users-db], survive: [az], replicas: [ea11, eb11, wa11, fa11]}
+      payments: {system: stateless, needs: [auth, ledger-db, events], survive: [az], replicas: [ea12, eb12, wa12, fa12]}
+      checkout: {system: stateless, needs: [payments, cache], survive: [az], replicas: [ea21, ec21, wb21, fb21]}
+      catalog: {system: stateless, needs: [search, objects], replicas: [wa12, wc12, fc12]}
+      notifications: {system: stateless, needs: [events], replicas: [ec12]}
+      api-gateway: {system: load-balancer, needs: [checkout, catalog], survive: [az], replicas: [ea22, eb22, wa22, wb22, fa22, fb22]}
+  run: render FILE --panel replicas --keys '<Right>S<Enter>'
+  exit: 0
+  not_text: [elsewhere]
+
+- name: list-cut-1
+  why: A forecast that lists only some of the services it counts must say that there are more.
+  yaml: |
+    faultline: 1
+    title: An online shop
+
+    about: |
+      An online shop over three availability zones and a second region. 'make demo' opens this file.
+      Two of the three replicas of sessions are in zone-a, so it loses its quorum with that zone. Run 'faultline check' to
+      see the missed requirement, and 'faultline suggest' for the move that fixes it.
+
+    levels: [region, az, rack, node]
+
+    topology:
+      virginia:
+        zone-a: {rack-a1: [a1, a2], rack-a2: [a3, a4]}
+        zone-b: {rack-b1: [b1, b2], rack-b2: [b3, b4]}
+        zone-c: {rack-c1: [c1, c2], rack-c2: [c3, c4]}
+      ireland:
+        zone-d: {rack-d1: [d1, d2]}
+
+    services:
+      config:
+        system: etcd
+        survive: [az]
+        replicas: [a1, b1, c1]
+
+      sessions:
+        system: raft
+        survive: [az]
+        replicas: [a2, a4, b2]       # misplaced: a2 and a4 are in the same zone
+
+      orders:
+        system: kafka
+        min_insync: 2
+        survive: [az]
+        shards:
+          orders-0: [a1, b3, c1]
+          orders-1: [b3, c2, a2]
+          orders-2: [c3, a1, b1]
+          orders-3: [a4, b4, c4]
+          orders-4: [b2, c1, a3]
+          orders-5: [c2, a4, b3]
+
+      carts:
+        system: cassandra
+        survive: [az]
+        replicas: [a3, b4, c3]
+
+      billing:                       # a primary, a standby in the other region, and a backup
+        system: primary-standby
+        replicas: [a3, d1, {at: c4, role: backup}]
+
+    scenarios:
+      az-outage: [kill zone-a, heal zone-a]
+      region-outage: [kill virginia, accept billing, heal virginia]
+  run: render FILE --panel replicas --keys '<Up>'
+  exit: 0
+  not_text: ['5 services would stop\.\n(?:   (?!.*(?:more|carts|…)).*\n){1,4} ?(?:!|\n)']
+
+- name: why-cut-1
+  why: The explanation must not end in the middle of a sentence without a sign.
+  yaml: |
+    faultline: 1
+    title: Kafka, 12 brokers
+    levels: [az, broker]
+    topology:
+      az-a: [b(1..4)]
+      az-b: [b(5..8)]
+      az-c: [b(9..12)]
+    services:
+      controllers:
+        system: kraft
+        survive: [az]
+        replicas: [b1, b2, b9]
+      topics:
+        system: kafka
+        needs: [controllers]
+        min_insync: 2
+        replication_factor: 3
+        survive: [az]
+        replicas: [b(1..12)]
+  run: render FILE --panel replicas --keys 'K<Down>'
+  exit: 0
+  not_text: ['replicas that *\n(?: *\n| ?Problem)']
+
+- name: forecast-words-1
+  why: The sentence says 'no spare', so at least one row of the forecast column must say it too.
+  yaml: |
+    faultline: 1
+    title: An online shop
+
+    about: |
+      An online shop over three availability zones and a second region. 'make demo' opens this file.
+      Two of the three replicas of sessions are in zone-a, so it loses its quorum with that zone. Run 'faultline check' to
+      see the missed requirement, and 'faultline suggest' for the move that fixes it.
+
+    levels: [region, az, rack, node]
+
+    topology:
+      virginia:
+        zone-a: {rack-a1: [a1, a2], rack-a2: [a3, a4]}
+        zone-b: {rack-b1: [b1, b2], rack-b2: [b3, b4]}
+        zone-c: {rack-c1: [c1, c2], rack-c2: [c3, c4]}
+      ireland:
+        zone-d: {rack-d1: [d1, d2]}
+
+    services:
+      config:
+        system: etcd
+        survive: [az]
+        replicas: [a1, b1, c1]
+
+      sessions:
+        system: raft
+        survive: [az]
+        replicas: [a2, a4, b2]       # misplaced: a2 and a4 are in the same zone
+
+      orders:
+        system: kafka
+        min_insync: 2
+        survive: [az]
+        shards:
+          orders-0: [a1, b3, c1]
+          orders-1: [b3, c2, a2]
+          orders-2: [c3, a1, b1]
+          orders-3: [a4, b4, c4]
+          orders-4: [b2, c1, a3]
+          orders-5: [c2, a4, b3]
+
+      carts:
+        system: cassandra
+        survive: [az]
+        replicas: [a3, b4, c3]
+
+      billing:                       # a primary, a standby in the other region, and a backup
+        system: primary-standby
+        replicas: [a3, d1, {at: c4, role: backup}]
+
+    scenarios:
+      az-outage: [kill zone-a, heal zone-a]
+      region-outage: [kill virginia, accept billing, heal virginia]
+  run: render FILE --panel replicas --keys '<Enter>'
+  exit: 0
+  not_text: ['(?s)\A(?!.*needs \d[^\n]*no spare).*would have no spare']
+
+- name: add-starts-full-1
+  why: + must start on a column that can take the replica.
+  yaml: |
+    faultline: 1
+    title: Homelab
+    levels: [host]
+    topology: [pve1, pve2, pve3]
+    services:
+      etcd: {system: etcd, survive: [host], replicas: [pve1, pve2, pve3]}
+      postgres: {system: postgres-patroni, needs: {etcd: read-only}, survive: [host], replicas: [pve1, pve2]}
+      redis: {system: stateless, replicas: [pve2]}
+      nextcloud: {system: stateless, needs: [postgres, redis], survive: [host], replicas: [pve1, pve3]}
+      gitea: {system: stateless, needs: [postgres], replicas: [pve3]}
+      pihole: {system: stateless, survive: [host], replicas: [pve1]}
+      traefik: {system: keepalived, replicas: [pve1, pve2]}
+      ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
+  run: render FILE --panel replicas --keys '<Down><Down><Down><Down><Down><Down>+'
+  exit: 0
+  text: ['(?i)add']
+  not_text: [no machine for it here]
+
+- name: add-hidden-1
+  why: Only another replica helps, so the fix view must name + or offer to add it.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2, h3]
+    services:
+      dns: {system: stateless, survive: [host], replicas: [h1]}
+  run: render FILE --panel replicas --keys S
+  exit: 0
+  text: ['\+|Enter +(?:add|make|apply)']
+
+- name: name-cut-1
+  why: A dependency's name must not be cut in the middle while the row has unused room.
+  yaml: |
+    faultline: 1
+    title: Kafka, 12 brokers
+    levels: [az, broker]
+    topology:
+      az-a: [b(1..4)]
+      az-b: [b(5..8)]
+      az-c: [b(9..12)]
+    services:
+      controllers:
+        system: kraft
+        survive: [az]
+        replicas: [b1, b2, b9]
+      topics:
+        system: kafka
+        needs: [controllers]
+        min_insync: 2
+        replication_factor: 3
+        survive: [az]
+        replicas: [b(1..12)]
+  run: render FILE --panel replicas --keys K
+  exit: 0
+  not_text: ['(?i)waits for \w+…\w+']
+
+- name: way-back-1
+  why: After an action on the selected domain, the footer must offer the way back, as it does after K.
+  yaml: |
+    faultline: 1
+    title: An online shop
+
+    about: |
+      An online shop over three availability zones and a second region. 'make demo' opens this file.
+      Two of the three replicas of sessions are in zone-a, so it loses its quorum with that zone. Run 'faultline check' to
+      see the missed requirement, and 'faultline suggest' for the move that fixes it.
+
+    levels: [region, az, rack, node]
+
+    topology:
+      virginia:
+        zone-a: {rack-a1: [a1, a2], rack-a2: [a3, a4]}
+        zone-b: {rack-b1: [b1, b2], rack-b2: [b3, b4]}
+        zone-c: {rack-c1: [c1, c2], rack-c2: [c3, c4]}
+      ireland:
+        zone-d: {rack-d1: [d1, d2]}
+
+    services:
+      config:
+        system: etcd
+        survive: [az]
+        replicas: [a1, b1, c1]
+
+      sessions:
+        system: raft
+        survive: [az]
+        replicas: [a2, a4, b2]       # misplaced: a2 and a4 are in the same zone
+
+      orders:
+        system: kafka
+        min_insync: 2
+        survive: [az]
+        shards:
+          orders-0: [a1, b3, c1]
+          orders-1: [b3, c2, a2]
+          orders-2: [c3, a1, b1]
+          orders-3: [a4, b4, c4]
+          orders-4: [b2, c1, a3]
+          orders-5: [c2, a4, b3]
+
+      carts:
+        system: cassandra
+        survive: [az]
+        replicas: [a3, b4, c3]
+
+      billing:                       # a primary, a standby in the other region, and a backup
+        system: primary-standby
+        replicas: [a3, d1, {at: c4, role: backup}]
+
+    scenarios:
+      az-outage: [kill zone-a, heal zone-a]
+      region-outage: [kill virginia, accept billing, heal virginia]
+  run: render FILE --panel replicas --keys X
+  exit: 0
+  text: ['(?m)^.*\b(?:X|R|K) (?:heal|join|rejoin|reconnect|connect|restore|bring|end|back).*\n*\Z']
+
+- name: narrow-start-1
+  why: At 60x20 the explorer must open on the grid, where the services and M are.
+  yaml: |
+    faultline: 1
+    title: An online shop
+
+    about: |
+      An online shop over three availability zones and a second region. 'make demo' opens this file.
+      Two of the three replicas of sessions are in zone-a, so it loses its quorum with that zone. Run 'faultline check' to
+      see the missed requirement, and 'faultline suggest' for the move that fixes it.
+
+    levels: [region, az, rack, node]
+
+    topology:
+      virginia:
+        zone-a: {rack-a1: [a1, a2], rack-a2: [a3, a4]}
+        zone-b: {rack-b1: [b1, b2], rack-b2: [b3, b4]}
+        zone-c: {rack-c1: [c1, c2], rack-c2: [c3, c4]}
+      ireland:
+        zone-d: {rack-d1: [d1, d2]}
+
+    services:
+      config:
+        system: etcd
+        survive: [az]
+        replicas: [a1, b1, c1]
+
+      sessions:
+        system: raft
+        survive: [az]
+        replicas: [a2, a4, b2]       # misplaced: a2 and a4 are in the same zone
+
+      orders:
+        system: kafka
+        min_insync: 2
+        survive: [az]
+        shards:
+          orders-0: [a1, b3, c1]
+          orders-1: [b3, c2, a2]
+          orders-2: [c3, a1, b1]
+          orders-3: [a4, b4, c4]
+          orders-4: [b2, c1, a3]
+          orders-5: [c2, a4, b3]
+
+      carts:
+        system: cassandra
+        survive: [az]
+        replicas: [a3, b4, c3]
+
+      billing:                       # a primary, a standby in the other region, and a backup
+        system: primary-standby
+        replicas: [a3, d1, {at: c4, role: backup}]
+
+    scenarios:
+      az-outage: [kill zone-a, heal zone-a]
+      region-outage: [kill virginia, accept billing, heal virginia]
+  run: render FILE --size 60x20
+  exit: 0
+  text: ['(?m)^ ?(?:carts|config)\b.*[●★]']
+
+- name: explorer-setting
+  why: A setting has no replica to select, so the selection stays.
+  yaml: |
+    faultline: 1
+    title: Homelab
+    levels: [host]
+    topology: [pve1, pve2, pve3]
+    services:
+      etcd: {system: etcd, survive: [host], replicas: [pve1, pve2, pve3]}
+      postgres: {system: postgres-patroni, needs: {etcd: read-only}, survive: [host], replicas: [pve1, pve2]}
+      redis: {system: stateless, replicas: [pve2]}
+      nextcloud: {system: stateless, needs: [postgres, redis], survive: [host], replicas: [pve1, pve3]}
+      gitea: {system: stateless, needs: [postgres], replicas: [pve3]}
+      pihole: {system: stateless, survive: [host], replicas: [pve1]}
+      traefik: {system: keepalived, replicas: [pve1, pve2]}
+      ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
+  run: render FILE --panel replicas --keys 'jjjjjj+<Enter>S<Enter>'
+  exit: 0
+  text: [2 edits not saved, 'pihole, on host pve']
+
+- name: explorer-fix-in-pane
+  why: The pane of a weak row has the advice of check.
+  yaml: |
+    faultline: 1
+    title: Homelab
+    levels: [host]
+    topology: [pve1, pve2, pve3]
+    services:
+      etcd: {system: etcd, survive: [host], replicas: [pve1, pve2, pve3]}
+      postgres: {system: postgres-patroni, needs: {etcd: read-only}, survive: [host], replicas: [pve1, pve2]}
+      redis: {system: stateless, replicas: [pve2]}
+      nextcloud: {system: stateless, needs: [postgres, redis], survive: [host], replicas: [pve1, pve3]}
+      gitea: {system: stateless, needs: [postgres], replicas: [pve3]}
+      pihole: {system: stateless, survive: [host], replicas: [pve1]}
+      traefik: {system: keepalived, replicas: [pve1, pve2]}
+      ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
+  run: render FILE --panel replicas --keys jjjjjj
+  exit: 0
+  text: ['fix: +add an instance']
+
+- name: explorer-doubt
+  why: A row whose result rests on an unknown has a mark.
+  yaml: |
+    # A startup on three Hetzner dedicated servers.
+    # Q1 can drain hz3?  yes (only followers and spare copies).
+    # Q2 can drain hz1?  no: Postgres primary has manual failover, and Meilisearch is alone there.
+    # Q3 kill fsn1?      k3s loses quorum, Postgres needs a manual promotion, no Redis failover, the site is down.
+    # Q4 check?          fails: db and api don't survive a host.
+    faultline: 1
+    levels: [location, host]
+    topology:
+      fsn1: [hz1, hz2]
+      nbg1: [hz3]
+    services:
+      k3s: {system: k3s, replicas: [hz1, hz2, hz3], survive: [host]}
+      lb: {system: regional-service, replicas: [fsn1]}
+      db: {system: primary-standby, replicas: [hz1, hz3], survive: [host]}
+      redis: {system: redis-sentinel, replicas: [hz2, hz1, hz3], survive: [host], rto: 1m}
+      search: {system: meilisearch, replicas: [hz1]}
+      traefik: {system: traefik, replicas: [hz1, hz2, hz3], survive: [host]}
+      stripe: {system: external}
+      api:
+        system: stateless
+        replicas: [hz1, hz2, hz3]
+        needs: {db: pass, redis: pass, search: optional, stripe: optional, lb: pass, traefik: pass}
+        survive: [host]
+        rto: 1m
+      grafana: {system: single, replicas: [hz2], survive: none}
+    # Refused as first typed: hetzner-lb, postgres
+  run: render FILE --panel replicas --keys j
+  exit: 0
+  text: ['k3s \?', '\? in doubt', 'unknown:']
+  not_text: ['traefik \?']
+
+- name: explorer-unrequired
+  why: An outage that misses no requirement says why.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2]
+    services:
+      dns: {system: stateless, survive: [host], replicas: [h1, h2]}
+      wiki: {system: stateless, replicas: [h1]}
+  run: render FILE --panel replicas --keys ''
+  exit: 0
+  text: [All requirements are met, requires nothing of wiki]
+
+- name: explorer-external
+  why: K on the row of an external service fails that service, not everything.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2]
+    services:
+      stripe: {system: external}
+      dns: {system: stateless, replicas: [h1, h2]}
+  run: render FILE --panel replicas --keys jK
+  exit: 0
+  text: [K heal stripe, 'dns .*running']
+
+- name: explorer-tells-of-a-missed-goal
+  why: The first screen says that all is well on a file that check fails. It must tell that a goal is missed.
+  yaml: |
+    faultline: 1
+    levels: [az, node]
+    topology: {east: [e1, e2], west: [w1]}
+    services:
+      kv: {survive: [az], replicas: [e1, e2, w1]}
+  run: render FILE
+  exit: 0
+  text: ['\bgoals?\b|requirement|FL[12][0-9][0-9]']

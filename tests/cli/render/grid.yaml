@@ -1,0 +1,1033 @@
+- name: render-cells
+  run: render --panel domains ../one-group/input.yaml kill a --format cells --size 80x24
+  exit: 0
+  stdout: |
+    | ../one-group/input.yaml (simulation)          Replicas  Map  Shards  Timeline
+      1-36 strong, 46-55 faint, 56-60 chosen, 61-78 faint
+    |
+
+    |  PAUSE   s pauses.  a failed.
+      1-7 badge-risk, 8-18 strong
+    |
+
+    |   a                  DEAD  ╭─ b ───────────────────╮ ╭─ c ───────────────────╮
+      1-1 killed, 2-4 chosen, 5-26 killed, 28-29 stops, 30-32 strong, 33-52 stops, 54-55 stops, 56-58 strong, 59-78 stops
+    |   n1                       │ n2!                   │ │ n3!                   │
+      1-26 killed-body, 28-28 stops, 30-32 stops, 52-52 stops, 54-54 stops, 56-58 stops, 78-78 stops
+    |                            ╰ would stop 1 service ─╯ ╰ would stop 1 service ─╯
+      1-26 killed-body, 28-52 stops, 54-78 stops
+    | !        weak spot: its failure alone already does damage
+      1-1 strong, 10-57 faint
+    |
+
+    | Service  Now       If a comes back
+      1-7 faint, 10-12 faint, 20-34 focus
+    | s        no spare  running
+      1-1 strong, 10-17 at-risk, 20-26 faint
+    |
+
+    |
+
+    |
+
+    |
+
+    |
+
+    |
+
+    |
+
+    |
+
+    |
+
+    |
+
+    |
+
+    | ─ start › kill a ─────────────────────────────────────────────────────────────
+      1-1 frame, 8-10 faint, 11-16 strong, 18-78 frame
+    | ←↑↓→ choose   K heal a   u undo   w worst failures   ? help   q quit
+      1-4 key, 5-14 faint, 15-15 key, 16-22 faint, 26-26 key, 27-31 faint, 35-35 key, 36-50 faint, 54-54 key, 55-59 faint, 63-63 key, 64-68 faint
+
+- name: render-sizes
+  steps:
+    - run: render ../shop/input.yaml
+      exit: 0
+      stdout: |2
+         Shop (simulation)                             Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   1 requirement is missed.
+
+                     ╭─────────── eu ───────────╮ ╭─ us ──╮
+                     eu-1           eu-2   eu-3   us-1      Quorum         If eu-1 fails
+         orders (3)  ★ n1-3         ● n4-5 ● n6   ·         3 up, needs 2  no spare
+         carts !     ★ n1 ● n2 ● n3 ·      ·      ·         3 up, needs 2  data offline
+         archive     ·              ·      ★ n6   ○ n7 ◇ n8 primary only   running
+         would stop  1*             0      1*     0         services if that AZ fails
+         shared      feed-7 (power) would stop 2
+
+         ★ leader  ● replica  ○ learner  ◇ backup  (3) = 3 shards  ! weak spot
+         * data or requests at risk
+         ─ If eu-1 fails ──────────────────────────────────────────────────────────────
+         carts would stop.
+         carts  0 up, needs 2  down  data offline
+         ! carts must survive any one AZ, but all 3 replicas are in eu-1.
+
+
+
+
+         ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
+         ←↑↓→ choose   K kill eu-1   S fix   M move   Enter zoom in   ? help   q quit
+    - run: render ../shop/input.yaml kill eu-1 --size 120x30 --ascii
+      exit: 0
+      stdout: |2
+         Shop (simulation)                                                                     Replicas  Map  Shards  Timeline
+
+          DATA OFFLINE   carts stops.  eu-1 failed.
+
+                     +------------------- eu -------------------+ +---- us ----+
+                     eu-1 X         eu-2          >eu-3<          us-1           Quorum         Now             If eu-3 fails
+         orders (3)  X n1-3         R n4-5         R n6           .              2 up, needs 2  no spare        down
+         carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DATA OFFLINE    data offline
+         archive     .              .              L n6           S n7 B n8      primary only   running         down
+         would stop                 1              2*             0              services if that AZ fails
+         shared      feed-7 (power) would stop 1
+
+         L leader  R replica  S learner  B backup  X dead  (3) = 3 shards  ! weak spot  * data or requests at risk
+
+         - If this AZ fails too -----------------------------------------------------------------------------------------------
+         orders (3)                 down           down           no spare
+         carts !                    data offline   data offline   data offline
+         archive                    running        down           degraded
+
+         - Now ----------------------------------------------------------------------------------------------------------------
+         carts    0 up, needs 2  OFFLINE  way out: bring back eu-1
+         pauses:  orders: 7 s
+         ! carts must survive any one AZ, but all 3 replicas are in eu-1.
+
+
+
+
+
+         - start > kill eu-1 --------------------------------------------------------------------------------------------------
+         arrows choose   K kill eu-3   u undo   S fix   M move   Enter its shards   Tab next view   w worst   ? help   q quit
+    - run: render ../shop/input.yaml kill eu-1 --size 60x14 --keys jj
+      exit: 0
+      stdout: |2
+         Shop (simulation)         Replicas  Map  Shards  Timeline
+          DATA OFFLINE   carts stops.  eu-1 failed.
+         ╭─ eu ───────────────────────── would take data offline ─╮
+         │ eu-1  DEAD                                             │
+         │ eu-2! would stop 3 shards                              │
+         │ eu-3! would stop 4 shards                              │
+         ╰────────────────────────────────────────────────────────╯
+          us  no outage
+         Shared   feed-7  would stop 3 shards  dc-a, dc-b
+
+         If eu-2 fails too
+         carts    no change
+         ─ start › kill eu-1 ──────────────────────────────────────
+         K kill eu-2   Enter go into eu-2   u undo   S fix   ? help
+    - run: render ../shop/input.yaml --size 30x8
+      exit: 0
+      stdout: "\
+        needs 40x12, is 30x8\n\
+        q quits\n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        "
+
+- name: screen-columns
+  files:
+    chosen.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {rack-1: [n1, n2], rack-2: [n3, n4], rack-3: [n5, n6]}
+      services:
+        db: {system: cockroachdb, replication_factor: 3, traffic: 5MB/s, replicas: ['n(1..6)']}
+    input.yaml: |
+      # The arithmetic of availability: a node is down 1 % of the time, a rack 0.5 %, a zone 0.1 %.
+      #
+      # What it teaches: nines don't add up where something is shared. Three voters on three nodes of one rack are hardly
+      # better than their rack. Spread over zones they have 3.1 nines; five, 2+2+1, have 3.9: a zone takes two of them at
+      # once, so the next two nodes decide. With one power feed beneath a rack of each zone, which no tree shows, the same five
+      # have 2.9 nines, nearly all of it lost to the feed. And a website is never better than what it needs.
+      #
+      # Ask: faultline odds topologies/availability-arithmetic.yaml
+      #      faultline odds topologies/availability-arithmetic.yaml --after "kill az-3"
+      faultline: 1
+      title: The arithmetic of availability
+
+      levels: [az, rack, node]
+
+      topology:
+        az-1: {rack-1: [n11, n12, n13], rack-2: [n14], rack-3: [n15]}
+        az-2: {rack-4: [n21], rack-5: [n22], rack-6: [n23]}
+        az-3: {rack-7: [n31], rack-8: [n32]}
+
+      shared:
+        feed: {kind: power, down: 0.001, members: [rack-3, rack-6, rack-8]}
+
+      domains:
+        az: {down: 0.001}
+        rack: {down: 0.005}
+        node: {mtbf: 99d, mttr: 1d}       # mttr / (mtbf + mttr): 0.01
+
+      services:
+        alone:
+          replicas: [n31]
+
+        one-rack:
+          replicas: [n11, n12, n13]
+
+        three-zones:
+          spread: {az: 1}
+          survive: [az]
+          replicas: [n11, n21, n31]
+
+        five-two-two-one:
+          spread: {az: 2, rack: 1}
+          survive: [az, 2 node]
+          replicas: [n11, n14, n21, n22, n31]
+
+        five-on-a-feed:
+          spread: {az: 2, rack: 1}
+          survive: [az, 2 node]
+          replicas: [n11, n15, n21, n23, n32]
+
+        website:
+          write: any
+          read: any
+          rebuild: 0
+          leader: none
+          needs: [three-zones]
+          replicas: [n12, n22]
+
+      scenarios:
+        a-zone: [kill az-3]
+  steps:
+    - run: render --panel domains --keys '2vvv' input.yaml
+      exit: 0
+      stdout: |2
+         The arithmetic of availability (simulation)   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         Shard             Now                       Latency   Odds       Leader
+        >alone             running                   0         0.0159     n31
+         one-rack          running                   100 us    0.00629    n11
+         three-zones       running                   1.5 ms    0.000754   n11
+         five-two-two-one  running                   1.5 ms    0.000125   n11
+         five-on-a-feed    running                   1.5 ms    0.00112    n11
+         website           running                   0         0.000999   needs none
+         ─ alone ──────────────────────────────────────────────────────────────────────
+          Service  Quorum         Now      Data  RPO  RTO
+          alone    1 up, needs 1  running  safe  0    0
+          n31  up   leader, in rack-7
+
+          Next failures that would hurt, worst first
+            node n31: data offline
+
+
+
+         latency: how long a write takes; odds: how likely writes are stopped, from
+         here on
+         ↑↓ choose   f filter   > sort   ? help   q quit
+    - run: render --panel domains --size 120x36 --keys ':columns latency odds<Enter>:kill n11<Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         The arithmetic of availability (simulation)                                           Replicas  Map  Shards  Timeline
+
+          NO SPARE   2 of 6 services have no spare.  n11 failed.
+
+         ┏━ az-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ az-2 ──────────────────────────────╮ ╭─ az-3 ─────────────────────────────╮
+         ┃ ╭─ rack-1 ────────────────────────╮ ┃ │ ╭─ rack-4 ────────────────────────╮ │ │ ╭─ rack-7 ───────────────────────╮ │
+         ┃ │ n11 DEAD                        │ ┃ │ │ n21!                            │ │ │ │ n31!                           │ │
+         ┃ │ n12!                            │ ┃ │ ╰───────── would stop 2 services ─╯ │ │ ╰────── would take data offline ─╯ │
+         ┃ │ n13!                            │ ┃ │ ╭─ rack-5 ────────────────────────╮ │ │ ╭─ rack-8 ───────────────────────╮ │
+         ┃ ╰─────── would take data offline ─╯ ┃ │ │ n22                             │ │ │ │ n32                            │ │
+         ┃ ╭─ rack-2 ────────────────────────╮ ┃ │ ╰───────────────────── no outage ─╯ │ │ ╰──────────────────── no outage ─╯ │
+         ┃ │ n14                             │ ┃ │ ╭─ rack-6 ────────────────────────╮ │ │                                    │
+         ┃ ╰───────────────────── no outage ─╯ ┃ │ │ n23                             │ │ │                                    │
+         ┃ ╭─ rack-3 ────────────────────────╮ ┃ │ ╰───────────────────── no outage ─╯ │ │                                    │
+         ┃ │ n15                             │ ┃ │                                     │ │                                    │
+         ┃ ╰───────────────────── no outage ─╯ ┃ │                                     │ │                                    │
+         ┗━━━━━━━━━━━ would take data offline ━┛ ╰───────────── would stop 4 services ─╯ ╰────────── would take data offline ─╯
+
+         !        weak spot: its failure alone already does damage
+         Shared   feed (power)  rack-3, rack-6, rack-8  would stop 1 service
+
+         Service           Now       If az-1 fails too
+         alone             running   running
+         one-rack          no spare  data offline
+         three-zones       no spare  no spare
+         five-two-two-one  degraded  no spare, pauses 2 s
+         five-on-a-feed    degraded  no spare, pauses 2 s
+         website           running   no spare, pauses 1 s
+         If az-1 is shut down instead: one-rack would stop
+
+         ─ Problems ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+         pauses:  one-rack, three-zones and 2 more: 2 s
+                  website: 2 s, because of three-zones
+
+         n11 killed: no outage
+         ←↑↓→ choose   K kill az-1   u undo   D shut it down   w worst failures   ? help   q quit
+    - run: render --panel domains --keys '2v' --ascii input.yaml
+      exit: 0
+      stdout: |2
+         The arithmetic of availability (simulation)   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         Shard             Now                       Latency   Leader
+        >alone             running                   0         n31
+         one-rack          running                   100 us    n11
+         three-zones       running                   1.5 ms    n11
+         five-two-two-one  running                   1.5 ms    n11
+         five-on-a-feed    running                   1.5 ms    n11
+         website           running                   0         needs none
+         - alone ----------------------------------------------------------------------
+          Service  Quorum         Now      Data  RPO  RTO
+          alone    1 up, needs 1  running  safe  0    0
+          n31  up   leader, in rack-7
+
+          Next failures that would hurt, worst first
+            node n31: data offline
+
+
+
+
+         latency: how long a write takes
+         arrows choose   f filter   > sort   ? help   q quit
+    - run: render --panel domains --keys ':columns cost<Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         The arithmetic of availability (simulation)   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ┏━ az-1 ━━━━━━━━━━━━━━━━━┓ ╭─ az-2 ────────────────╮ ╭─ az-3 ────────────────╮
+         ┃ rack-1!                ┃ │ rack-4                │ │ rack-7!               │
+         ┃   n11  n12  n13        ┃ │   n21                 │ │   n31!                │
+         ┃ rack-2                 ┃ │ rack-5                │ │ rack-8                │
+         ┃   n14                  ┃ │   n22                 │ │   n32                 │
+         ┃ rack-3                 ┃ │ rack-6                │ │                       │
+         ┃   n15                  ┃ │   n23                 │ │                       │
+         ┗━━━━━━━━ data offline? ━┛ ╰─────────── no outage ─╯ ╰─────── data offline? ─╯
+         !        weak spot: its failure alone already does damage
+         Shared   feed (power)  rack-3, rack-6, rack-8  would stop 1 service
+
+         Service           Now      If az-1 fails
+         alone             running  running
+         one-rack          running  data offline
+         three-zones       running  no spare, pauses 2 s
+         five-two-two-one  running  no spare, pauses 2 s
+         five-on-a-feed    running  no spare, pauses 2 s
+         website           running  no spare, pauses 2 s
+         no column 'cost': latency, odds, traffic, or none
+         ←↑↓→ choose   K kill az-1   D shut it down   w worst failures   ? help   q quit
+    # the system chooses the machines of each shard, so the traffic between them is unknown
+    - run: render chosen.yaml --keys "2:columns traffic<Enter>"
+      exit: 0
+      stdout: |2
+         chosen.yaml (simulation)                      Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP
+
+         Shard             Now                       Traffic    Leader
+        >db                running                   -
+         ─ db ─────────────────────────────────────────────────────────────────────────
+          Service  Quorum         Now      Data  RPO  RTO
+          db       3 up, needs 2  running  safe  0    0
+          n1  up   replica, in rack-1
+          n2  up   replica, in rack-1
+          n3  up   replica, in rack-2
+          n4  up   replica, in rack-2
+          n5  up   replica, in rack-3
+          n6  up   replica, in rack-3
+
+          Next failures that would hurt: none, it survives any single one
+
+
+
+
+
+         traffic: what its replicas are sent
+         ↑↓ choose   f filter   > sort   ? help   q quit
+
+- name: screen-matrix
+  why: 'who would suffer from which death: services, then the groups of one; names of columns lie or stand'
+  steps:
+    - run: render --panel matrix ../../../topologies/example.yaml
+      exit: 0
+      stdout: |2
+         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   1 requirement is missed.
+
+                               ╭────────────── us-east-1 ──────────────╮ ╭ eu-west-1 ╮
+                               us-east-1a    us-east-1b    us-east-1c    eu-west-1a
+         catalogue (4 shards)  no spare      no spare      no spare      running
+         orders-2 !            no spare      no spare      no spare      running
+         orders (5 shards)     no spare      no spare      no spare      running
+         carts (3 shards)      no spare      no spare      no spare      running
+         billing               lost 1 s      running       degraded      no spare
+         would stop            0*            0             0             0
+         shared                feed-7 (power) would stop 2
+
+
+
+         ─ If this AZ fails ───────────────────────────────────────────────────────────
+         If feed-7 fails, 2 services would stop.
+         carts-0   1 up, needs 2       down  may lose writes
+         orders-2  1 in sync, needs 2  read-only
+         ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
+
+         ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
+         ←↑↓→ choose   K kill feed-7   t writes only   Esc back   ? help   q quit
+    - run: render --panel matrix --size 120x24 --keys c ../../../topologies/example.yaml
+      exit: 0
+      stdout: |2
+         An online shop (simulation)                                                           Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   1 requirement is missed.
+
+                               us-east-1        eu-west-1
+         catalogue (4 shards)  data offline     running
+         orders-2 !            data offline     running
+         orders (5 shards)     data offline     running
+         carts (3 shards)      data offline     running
+         billing               lost 1 s         no spare
+         would stop            3*               0                services if that region fails
+         shared                feed-7 (power) would stop 2
+
+
+
+         ─ If this region fails ───────────────────────────────────────────────────────────────────────────────────────────────
+         If feed-7 fails, 2 services would stop.
+         carts-0   1 up, needs 2       down  may lose writes
+         orders-2  1 in sync, needs 2  read-only
+         ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
+
+
+         ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill feed-7   t writes only   Esc back   S fix   M move   Enter its shards   Tab view   ? help   q quit
+    - run: render --panel matrix --keys 'jt<Right>' ../../../topologies/example.yaml kill feed-7
+      exit: 0
+      stdout: |2
+         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+
+          OUTAGE   2 of 4 services stop.  feed-7 (power) failed.
+
+                               ╭────────────── us-east-1 ──────────────╮ ╭ eu-west-1 ╮
+                               us-east-1a    us-east-1b    us-east-1c    eu-west-1a
+        >catalogue (4 shards)  down 2/4      down 2/4      down          running
+         orders-2 !            read-only     read-only     down          read-only
+         orders (5 shards)     read-only 1/5 read-only 2/5 read-only 3/5 running
+         carts (3 shards)      down 1/3      down 1/3      down 1/3      down 1/3
+         billing               pauses        running       running       running
+         would stop            2*            2             2*            0
+         shared                feed-7 (power)  DEAD
+
+
+
+         ─ If this AZ fails too: writes ───────────────────────────────────────────────
+         If c1 fails too, 2 services would stop.
+         catalogue-0            1 up, needs 2       down
+         orders, 3 of 6 shards  1 in sync, needs 2  read-only
+
+
+         ─ start › kill feed-7 ────────────────────────────────────────────────────────
+         K kill c1   t reads only   Esc back   u undo   S fix   M move   ? help   q quit
+    - run: render --panel matrix --ascii ../../../topologies/active-passive.yaml
+      exit: 0
+      stdout: |2
+         Active and passive, with a backup             Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+                      >us-east-1<       eu-west-1        vault
+         shop-db       lost 1 s         degraded         degraded
+         would stop    0*               0                0                services
+
+
+
+         - If this region fails -------------------------------------------------------
+         If us-east-1 fails, shop-db would lose writes.
+         shop-db  primary only  no spare  lost 1 s
+         why:     the replica on far was behind when it took over
+
+
+
+
+
+
+
+
+         - Nothing real is touched. The file has 3 scenarios: press o. ----------------
+         arrows choose   K kill us-east-1   t writes only   Esc back   ? help   q quit
+    - run: render --panel domains --keys 'jjjjd' ../../../topologies/example.yaml
+      exit: 0
+      stdout: |2
+         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   1 requirement is missed.
+
+          Shut down together   What can be shut down together?        keeps all  ←→ AZs
+         When     What it shuts down      Meanwhile
+        >batch 1  us-east-1b, eu-west-1a  4 services have no spare
+         batch 2  us-east-1c              3 services have no spare
+         never    us-east-1a              billing would pause for 2 min
+
+         ─ batch 1 ────────────────────────────────────────────────────────────────────
+         No writes pause.
+         risk:  no spare: catalogue, orders, carts and billing
+
+
+
+
+
+
+
+
+
+         ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
+         ←↑↓→ choose   Enter mark them   t keep writes   ? help   Esc back
+
+- name: screen-sizes
+  why: after an outage, at each size that the screen is laid out for
+  files:
+    input.yaml: |
+      faultline: 1
+      title: Payments
+
+      levels: [region, az, rack, node]
+
+      topology:
+        eu-west:
+          eu-west-a: {rack-1: [a1, a2], rack-2: [a3]}
+          eu-west-b: {rack-3: [b1, b2]}
+          eu-west-c: {rack-4: [c1, c2]}
+        us-east:
+          us-east-a: {rack-5: [d1]}
+
+      shared:
+        feed-9: {kind: power, members: [rack-1, rack-3]}
+        kernel-6.1: {kind: release, members: [c1, d1]}
+
+      services:
+        ledger:
+          system: raft
+          groups:
+            ledger-0: [a1, b1, c1]
+            ledger-1: [a2, b2, c2]
+            ledger-2: [a1, a3, b1]
+        events:
+          system: kafka
+          min_insync: 2
+          groups:
+            events-0: [a3, b2, c1]
+            events-1: [b1, c2, a1]
+        archive:
+          replicas: [a2, {at: d1, role: learner}]
+  steps:
+    - run: render --panel domains --size 80x24 --keys ':kill eu-west-a<Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          OUTAGE   2 of 3 services stop.  eu-west-a failed.
+
+         ┏━ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ us-east › us-east-a ────────╮
+         ┃   eu-west-a    DEAD  b!                   ┃ │ d1!                          │
+         ┃     rack-1             b1! b2!            ┃ │                              │
+         ┃     a1  a2                                ┃ │                              │
+         ┃     rack-2                                ┃ │                              │
+         ┃     a3                                    ┃ │                              │
+         ┃                                           ┃ │                              │
+         ┃ c!                                        ┃ │                              │
+         ┃   c1! c2!                                 ┃ │                              │
+         ┗━━━━━━━━━━━━━━━━━ would take data offline ━┛ ╰──── would take data offline ─╯
+         !        weak spot: its failure alone already does damage
+         Shared   feed-9 (power)  rack-1, rack-3  data offline?           1 more
+
+         Service  Now                                       If eu-west fails too
+         ledger    DOWN  in 1 of 3 shards, may lose writes  data offline
+         events   no spare                                  data offline
+         archive   DOWN  may lose writes                    no change
+         If eu-west is shut down instead: 2 services would stop
+         eu-west-a killed: 2 shards stop, 2 may lose writes
+         ←↑↓→ choose   K kill eu-west   u undo   D shut it down   ? help   q quit
+    - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                                                                 Replicas  Map  Shards  Timeline
+
+          OUTAGE   2 of 3 services stop.  eu-west-a failed.
+
+         ┏━ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ us-east › us-east-a › rack-5 ───────────────╮
+         ┃   eu-west-a        DEAD  ╭─ eu-west-b ──────╮ ╭─ eu-west-c ─────╮ ┃ │ d1!                                          │
+         ┃     rack-1               │ b1!              │ │ c1!             │ ┃ │                                              │
+         ┃     a1                   │ b2!              │ │ c2!             │ ┃ │                                              │
+         ┃     a2                   │                  │ │                 │ ┃ │                                              │
+         ┃                          │                  │ │                 │ ┃ │                                              │
+         ┃     rack-2               │                  │ │                 │ ┃ │                                              │
+         ┃     a3                   │                  │ │                 │ ┃ │                                              │
+         ┃                          │                  │ │                 │ ┃ │                                              │
+         ┃                          ╰── data offline? ─╯ ╰── would stop 4 ─╯ ┃ │                                              │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ data offline? ━┛ ╰────────────────────────────── data offline? ─╯
+
+         !        weak spot: its failure alone already does damage
+         Shared   feed-9 (power)  rack-1, rack-3  data offline?           kernel-6.1 (release)  c1, d1  data offline?
+
+         Service  Now                                       If eu-west fails too
+         ledger    DOWN  in 1 of 3 shards, may lose writes  data offline
+         events   no spare                                  data offline
+         archive   DOWN  may lose writes                    no change
+         If eu-west is shut down instead: 2 services would stop
+
+         ─ Problems ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+         ledger-2  1 up, needs 2  may lose writes  way out: bring back eu-west-a
+                   or force a quorum on b1, if possible (loses recent writes)
+         archive   primary down   may lose writes  way out: bring back eu-west-a
+                   or force a quorum on d1, if possible (loses recent writes)
+         pauses:   ledger, 2 of 3 shards: 2 s
+                   events: 9 s
+         assumes:  Raft for archive, since no 'system' is set
+                   set 'system' to what it runs, or to stateless for an app
+
+
+
+
+         eu-west-a killed: 2 shards stop, 2 may lose writes
+         ←↑↓→ choose   K kill eu-west   u undo   D shut it down   w worst failures   ? help   q quit
+    - run: render --panel domains --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                                                                                                                                                 Replicas  Map  Shards  Timeline
+
+          OUTAGE   2 of 3 services stop.  eu-west-a failed.
+
+         ┏━ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ us-east › us-east-a › rack-5 ──────────────────────────────────────────────────────╮
+         ┃   eu-west-a                      DEAD  ╭─ eu-west-b › rack-3 ──────────╮ ╭─ eu-west-c › rack-4 ──────────╮ ┃ │ d1! archive                                                                         │
+         ┃     rack-1                             │ b1! ledger, events            │ │ c1! ledger, events            │ ┃ │                                                                                     │
+         ┃     a1                                 │ b2! ledger, events            │ │ c2! ledger, events            │ ┃ │                                                                                     │
+         ┃     a2                                 │                               │ │                               │ ┃ │                                                                                     │
+         ┃                                        │                               │ │                               │ ┃ │                                                                                     │
+         ┃     rack-2                             │                               │ │                               │ ┃ │                                                                                     │
+         ┃     a3                                 │                               │ │                               │ ┃ │                                                                                     │
+         ┃                                        │                               │ │                               │ ┃ │                                                                                     │
+         ┃                                        ╰───── would take data offline ─╯ ╰───────── would stop 4 shards ─╯ ┃ │                                                                                     │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would take data offline ━┛ ╰─────────────────────────────────────────────────────────── would take data offline ─╯
+
+         !        weak spot: its failure alone already does damage
+         Shared   feed-9 (power)  rack-1, rack-3  data offline?           kernel-6.1 (release)  c1, d1  data offline?
+
+         Service  Now                                       If eu-west fails too  If eu-west is shut down
+         ledger    DOWN  in 1 of 3 shards, may lose writes  data offline          down
+         events   no spare                                  data offline          down
+         archive   DOWN  may lose writes                    no change             no change
+
+         ─ Problems ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         ledger-2  1 up, needs 2  may lose writes  way out: bring back eu-west-a
+                   or force a quorum on b1, if possible (loses recent writes)
+         archive   primary down   may lose writes  way out: bring back eu-west-a
+                   or force a quorum on d1, if possible (loses recent writes)
+         pauses:   ledger, 2 of 3 shards: 2 s
+                   events: 9 s
+         assumes:  Raft for archive, since no 'system' is set
+                   set 'system' to what it runs, or to stateless for an app
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         eu-west-a killed: 2 shards stop, 2 may lose writes
+         ←↑↓→ choose   K kill eu-west   u undo   D shut it down   w worst failures   ? help   q quit
+    - run: render --panel domains --size 40x12 --keys ':kill eu-west-a<Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)             Map
+          OUTAGE   2 of 3 services stop.
+         ┏━ eu-west  would take data offline ━┓
+         ┃ eu-west-a  DEAD                    ┃
+         ┃ eu-west-b! would take data offline ┃
+         ┃ eu-west-c! would stop 4 shards     ┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
+         ↓ the map
+         If eu-west fails too
+         eu-west-a killed: 2 shards stop, 2 may
+         lose writes
+         K kill eu-west   u undo   ? help
+    - run: render --panel domains --size 39x12 input.yaml
+      exit: 0
+      stdout: "\
+        needs 40x12, is 39x12\n\
+        q quits\n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        \n\
+        "
+
+- name: screen-start
+  why: What to do after a total stop if an operator must start the shard.
+  files:
+    input.yaml: |
+      faultline: 1
+      levels: [az, node]
+      topology: {a: [n1], b: [n2], c: [n3]}
+      services:
+        secrets: {system: vault, replicas: [n1, n2, n3]}
+        shop: {system: galera, replicas: [n1, n2, n3]}
+  steps:
+    - run: render input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+
+          OUTAGE   secrets stops.
+
+         ┏━ a ━━━━━━━━━━━━━━━━━━━━┓ ╭─ b ───────────────────╮ ╭─ c ───────────────────╮
+         ┃ n1                     ┃ │ n2                    │ │ n3                    │
+         ┗━━━━━━━━━━━━ no outage ━┛ ╰─────────── no outage ─╯ ╰─────────── no outage ─╯
+
+
+         Service  Now      If a fails too
+         secrets   DOWN    no change
+         shop     running  no spare, pauses 5 s
+         If a is shut down instead: nothing more stops
+
+
+
+
+
+
+
+
+         Everything restored: 1 more service accepts writes; 2 services have their data
+         back
+         ←↑↓→ choose   K kill a   u undo   D shut it down   w worst   ? help   q quit
+    - run: render --panel groups input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+
+          OUTAGE   secrets stops.
+
+         Shard             Now                       Stopped (RTO)     Leader
+        >secrets            DOWN                     until started     none (was n1)
+         shop              running                   no                needs none
+         ─ secrets ────────────────────────────────────────────────────────────────────
+          Service  Quorum         Now   Data  RPO  RTO
+          secrets  0 up, needs 2  DOWN  safe  0    unbounded
+          n1  waits   replica, in a
+          n2  waits   replica, in b
+          n3  waits   replica, in c
+          why:      3 replicas are back, but have no vote until 'repair' (vault
+                    operator unseal)
+          way out:  let the restarted members of secrets vote again:
+                      vault operator unseal
+          Press A to start it.
+
+
+
+         Everything restored: 1 more service accepts writes; 2 services have their data
+         back
+         ↑↓ choose   A start it   f filter   u undo   > sort   ? help   q quit
+    - run: render input.yaml --keys ':drain n1 n2 n3 then heal<Enter>6'
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+
+          OUTAGE   Both services stop.
+
+          Services   What is the worst if one more fails?
+         Service  Now     node  AZ
+        >secrets   DOWN   DOWN  DOWN
+         shop      DOWN   DOWN  DOWN
+
+         ─ secrets ────────────────────────────────────────────────────────────────────
+         It has no requirements.
+
+
+
+
+
+
+
+
+
+
+
+         ─ start › drain n1 n2 n3 › heal ──────────────────────────────────────────────
+         ↑↓ choose   Enter details   u undo   ? help   Esc back
+
+- name: screen-story
+  files:
+    input.yaml: |
+      faultline: 1
+      title: A fire
+      about: |
+        Three rooms of one building, and what a
+        fire in one of them does.
+
+        - The alarm comes first.
+        - Then the power goes.
+
+      levels: [room, node]
+      topology: {cellar: [a], hall: [b], loft: [c]}
+      services:
+        kv: {detect: 5s, elect: 1s, replicas: [a, b, c]}
+      scenarios:
+        fire:
+          - {do: kill cellar, say: "It burns in the cellar, and what stands there is lost."}
+          - {do: drain hall, say: "The hall is switched off before the water comes."}
+          - heal hall
+        drill: [drain cellar, heal]
+  steps:
+    - run: render --panel timeline --keys 'uuu:drain eu-1 then kill eu-2<Enter>gj..' ../shop/input.yaml kill eu-1 then heal eu-1 then kill feed-7
+      exit: 0
+      stdout: |2
+         Shop (simulation)                             Replicas  Map  Shards  Timeline
+
+          OUTAGE   2 of 3 services stop.  eu-2 failed, eu-1 is shut down.
+
+         Step                        orders               carts                1 more
+         0   start                   running              running
+        >1   kill eu-1               no spare              DATA OFFLINE
+         2   heal eu-1               running              running, pauses 1 s
+         3   kill feed-7              DOWN                 DATA OFFLINE
+         1b  dra…eu-1  after step 0  no spare              DOWN
+         2b  kill eu-2  here          DOWN                 DOWN
+         ─ Details ────────────────────────────────────────────────────────────────────
+          Step 1, kill eu-1: carts stops.
+          Service           Quorum         Now       Data
+          carts             0 up, needs 2  DOWN      OFFLINE
+          orders, 3 shards  2 up, needs 2  no spare  safe
+          archive           primary only   running   safe
+          way out:  carts  bring back eu-1
+
+          Recovery     after 7 s, 4 of 5 shards accepted writes
+          orders       ━━━━      7 s            detect 5 s, elect 2 s
+          carts-0      ━━━━━━━━  until back
+         ─ branch B: start › drain eu-1 › kill eu-2 ───────────────────────────────────
+         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+    - run: render --panel timeline --size 40x12 ../shop/input.yaml kill eu-1 then kill eu-2
+      exit: 0
+      stdout: |2
+         Shop (simulation)            Timeline
+          DATA OFFLINE   2 of 3 services stop.
+         0   start
+           all running
+         1   kill eu-1
+           carts  DATA OFFLINE
+        >2   kill eu-2  here
+           carts  DATA OFFLINE  and 1 more
+
+
+         ─ start › kill eu-1 › kill eu-2 ──────
+         Enter go there   u undo   ? help
+    - run: render --panel timeline --size 160x48 --keys 'u:drain eu-2<Enter>gj' ../shop/input.yaml kill eu-1 then kill eu-2
+      exit: 0
+      stdout: |2
+         Shop (simulation)                                                                                                             Replicas  Map  Shards  Timeline
+
+          DATA OFFLINE   2 of 3 services stop.  eu-1 failed, eu-2 is shut down.
+
+         Step                                orders               carts                archive
+         0   start                           running              running              running
+        >1   kill eu-1                       no spare              DATA OFFLINE        running
+         2   kill eu-2                        DOWN                 DATA OFFLINE        running
+         2b  drain eu-2  here                 DOWN                 DATA OFFLINE        running
+         ─ Details ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+          Step 1, kill eu-1: carts stops.
+          Service           Quorum         Now       Data
+          carts             0 up, needs 2  DOWN      OFFLINE
+          orders, 3 shards  2 up, needs 2  no spare  safe
+          archive           primary only   running   safe
+          way out:  carts  bring back eu-1
+
+          Recovery     right after the step, 1 of 5 shards accepted writes                                                                        , earlier   . later
+          orders       ━━━━━━━━━━━━━━━━━━━━━                 7 s            3 shards:  detect 5 s, elect 2 s
+          carts-0      ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━  until back     1 shard
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         ─ branch B: start › kill eu-1 › drain eu-2 ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+    - run: render --panel timeline --keys 'u:drain eu-1<Enter>gj=' ../shop/input.yaml kill eu-1
+      exit: 0
+      stdout: |2
+         Shop (simulation)                             Replicas  Map  Shards  Timeline
+
+          OUTAGE   carts stops.  eu-1 is shut down.
+
+          Compare   What differs between step 1 and step 1b?
+         Shard             Step 1                Step 1b, here
+        >carts-0            DATA OFFLINE          DOWN
+         orders, 3 shards  no spare, pauses 7 s  no spare
+
+         ─ carts-0 ────────────────────────────────────────────────────────────────────
+         Step 1: none of the 2 replicas needed to read or write is available; no copy
+           of the data is up, and there is no backup. Step 1b: none of the 2 replicas
+           needed to read or write is available. Step 1 is after kill eu-1. Step 1b is
+           after drain eu-1.
+
+
+
+
+
+
+
+
+         ─ branch B: start › drain eu-1 ───────────────────────────────────────────────
+         ↑↓ choose   [ previous steps   ] next steps   y copy   ? help   Esc back
+    - run: render --panel timeline --size 160x48 --ascii --keys 'u:drain eu-1<Enter>gj=' ../shop/input.yaml kill eu-1
+      exit: 0
+      stdout: |2
+         Shop (simulation)                                                                                                             Replicas  Map  Shards  Timeline
+
+          OUTAGE   carts stops.  eu-1 is shut down.
+
+          Compare   What differs between step 1 and step 1b?
+         Shard             Step 1                Step 1b, here
+        >carts-0            DATA OFFLINE          DOWN
+         orders, 3 shards  no spare, pauses 7 s  no spare
+
+         - carts-0 ----------------------------------------------------------------------------------------------------------------------------------------------------
+         Step 1: none of the 2 replicas needed to read or write is available; no copy of the data is up, and there is no backup. Step 1b: none of the 2 replicas needed
+           to read or write is available. Step 1 is after kill eu-1. Step 1b is after drain eu-1.
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         - branch B: start > drain eu-1 -------------------------------------------------------------------------------------------------------------------------------
+         arrows choose   [ previous steps   ] next steps   y copy the command   ? help   Esc back
+    - run: render --keys ':scenario fire<Enter>]i' input.yaml
+      exit: 0
+      stdout: |2
+         A fire (simulation)                           Replicas  Map  Shards  Timeline
+
+          NO SPARE   kv has no spare.  cellar failed.
+
+         ─ About this file ────────────────────────────────────────────────────────────
+          Three rooms of one building, and what a fire in one of them does.
+
+          - The alarm comes first.
+          - Then the power goes.
+
+          1 kill cellar ◂ here
+            It burns in the cellar, and what stands there is lost.
+
+          2 drain hall
+            The hall is switched off before the water comes.
+
+
+
+
+
+
+
+         ─ start › kill cellar   ] next: drain hall › heal hall ───────────────────────
+         ↑↓ scroll   Esc back   u undo   w worst failures   ? help   q quit
+    - run: render --keys 'o' --size 60x12 input.yaml
+      exit: 0
+      stdout: |2
+         A fire (simulation)       Replicas  Map  Shards  Timeline
+          ALL SERVICES UP
+          Sessions
+        >fire
+           steps: 3, scenario of the file
+         drill
+           steps: 2, scenario of the file
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────
+         Enter open   ? help   Esc back

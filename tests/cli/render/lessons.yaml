@@ -1,0 +1,511 @@
+- name: screen-lessons
+  steps:
+    # asked, answered, explained; in the explorer, while somebody predicts
+    - run: render ../../../topologies/lessons/2-two-zones.yaml --panel lesson --keys '<Space><Space><Space><Left><Right><Right><Down>4<Right>11'
+      exit: 0
+      stdout: |2
+         Two zones can't win (simulation)                                       3 of 4
+
+         Zone b is back. This time, zone a loses its power.
+
+
+
+                     zone-a          zone-b          zone-c  Quorum         Now
+         small-db    ★ a1 ● a2       ● b1            ·       3 up, needs 2  running
+         large-db    ★ a1 ● a2 ● a3  ● b1 ● b2       ·       5 up, needs 3  running
+         even-db     ★ a1 ● a2 ● a3  ● b1 ● b2 ● b3  ·       6 up, needs 4  running
+         witness-db  ★ a1 ● a2       ● b1 ● b2       ▲ c1    5 up, needs 3  running
+         ★ leader  ● replica  ▲ witness
+
+         After 'kill zone-a': Does it run?
+           small-db    ( ) yes  ( ) partly  (*) no
+         > large-db     4  yes  (11) partly  0  no
+           even-db     ( ) yes  ( ) partly  ( ) no
+           witness-db  ( ) yes  ( ) partly  ( ) no
+           partly: some requests work, such as reads   Down: next service
+
+
+
+
+         Space next   PgUp back   ←→ choose an answer   t try it   0-9 votes   ? help
+    - run: render ../../../topologies/lessons/2-two-zones.yaml --panel lesson --keys '<Space><Space><Space><Left><Right><Right><Down>4<Right>11<Space>'
+      exit: 0
+      stdout: |2
+         Two zones can't win (simulation)                        1 of 2 right   3 of 4
+
+         However you divide the votes between two zones, one zone has at least half of
+         them, and that zone must not fail. With an even split, neither may.
+
+
+                     zone-a ✕        zone-b          zone-c  Quorum         Now
+         small-db    ✕ a1 ✕ a2       ● b1            ·       1 up, needs 2  DOWN
+         large-db    ✕ a1 ✕ a2 ✕ a3  ● b1 ● b2       ·       2 up, needs 3  DOWN
+         even-db     ✕ a1 ✕ a2 ✕ a3  ● b1 ● b2 ● b3  ·       3 up, needs 4  DOWN
+         witness-db  ✕ a1 ✕ a2       ★ b1 ● b2       ▲ c1    3 up, needs 3  no spare
+         ★ leader  ● replica  ▲ witness  ✕ dead
+
+                     Runs
+         small-db    no (right)
+         large-db    no (0 of 15 said so)
+         even-db     no
+         witness-db  yes
+
+
+
+
+
+         Space next   PgUp back   t try it   n notes   ? help
+    - run: render ../../../topologies/lessons/4-hidden-feed.yaml --panel lesson --size 160x48 --keys '<Space><Space><Space>'
+      exit: 0
+      stdout: |2
+         Three separate rooms (simulation)                                                                                                                      2 of 3
+
+
+             Feed 7 runs through a wall, to rack a1 in one room and rack b1 in the next. mail had two replicas in two
+             rooms, but on one fuse. chat was lucky: whoever chose b2 did not know about the feed either.
+
+
+
+                           room-a         room-b         room-c         Quorum                 Now                Data
+
+                           ╭──────╮       ╭──────╮       ╭──────╮
+             mail          │ ✕ a1 │       │ ✕ b1 │       │ ● c1 │       1 up, needs 2          DOWN               may lose writes
+                           ╰──────╯       ╰──────╯       ╰──────╯
+
+                           ╭──────╮       ╭──────╮       ╭──────╮
+             chat          │ ✕ a1 │       │ ★ b2 │       │ ● c1 │       2 up, needs 2          no spare           safe
+                           ╰──────╯       ╰──────╯       ╰──────╯
+
+             shared        feed-7 (power)  DEAD
+             ★ leader  ● replica  ✕ dead
+
+
+                   Runs
+             mail  no
+             chat  yes
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         Space next   PgUp back   t try it   n notes   ? help
+    - run: render ../../../topologies/lessons/5-unlucky.yaml --panel lesson --size 40x12 --ascii --keys '<Space><Left>'
+      exit: 0
+      stdout: |2
+         Drained, and then unlucky      1 of 3
+          3 up, needs 2  running
+         large-db    L    R    R    R    R
+          5 up, needs 3  running
+         L leader  R replica
+         After 'drain r1': Can it lose one more
+         replica? (2 of 2)
+         small-db
+         (*) yes
+         ( ) no
+         More below (Down scrolls)
+         Space next   PgUp back   ? help
+    - run: render ../shop/input.yaml --ascii --keys p
+      exit: 0
+      stdout: |2
+         Shop   quiz mode (p: off)                     Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP
+
+         +->eu<--------------------------------------+ +- us > us-1 > dc-d > rack-1 --+
+         | +- eu-1 > dc-a ----+ 2                    | | n7  n8                       |
+         | | rack-1           |   n4  n5             | |                              |
+         | |   n1  n2         |                      | |                              |
+         | | rack-2           |                      | |                              |
+         | |   n3             |                      | |                              |
+         | +------------------+                      | |                              |
+         | 3                                         | |                              |
+         |   n6                                      | |                              |
+         +-------------------------------------------+ +------------------------------+
+
+         Shared   feed-7 (power)  dc-a, dc-b
+
+         Service  Now      If eu fails
+         orders   running  you say first
+         carts    running  you say first
+         archive  running  you say first
+         Quiz mode: forecasts are hidden, and you say first what will happen. p ends
+         it.
+         arrows choose   K kill eu   D shut it down   ? help   q quit
+    - run: render ../shop/input.yaml --panel map --ascii --keys pK
+      exit: 0
+      stdout: |2
+         What do you expect?
+
+         region      +---------- eu ----------+ +- us --+
+         az          eu-1           eu-2   eu-3 us-1      Quorum         Now
+
+         orders (3)  L n1-3         R n4-5 R n6 .         3 up, needs 2  running
+
+         carts       L n1 R n2 R n3 .      .    .         3 up, needs 2  running
+
+         archive     .              .      L n6 S n7 B n8 primary only   running
+
+         L leader  R replica  S learner  B backup  (3) = 3 shards
+
+         After 'kill eu': Does it run? (1 of 2)
+         > orders   ( ) yes  ( ) partly  ( ) no
+           carts    ( ) yes  ( ) partly  ( ) no
+           archive  ( ) yes  ( ) partly  ( ) no
+           Left and Right: answer.   Down: next service
+
+
+
+
+
+         Space next   PgUp back   arrows choose an answer   t try it   i hint   ? help
+    # for the back rows
+    - run: render ../../../topologies/lessons/3-three-regions.yaml --panel lesson --keys 'P'
+      exit: 0
+      stdout: |2
+         Two, two and one (simulation)                                          1 of 3
+
+         Three regions, far apart. small-db has a vote in each. balanced-db has two,
+         two and one. east-heavy-db also has five, but three are in the east, where its
+         users are. The whole east fails.
+
+                        east             west        north   Quorum         Now
+
+         small-db       ★ e1             ● w1        ● n1    3 up, needs 2  running
+
+         balanced-db    ★ e1 ● e2        ● w1 ● w2   ● n1    5 up, needs 3  running
+
+         east-heavy-db  ★ e1 ● e2 ● e3   ● w1        ● n1    5 up, needs 3  running
+
+         ★ leader  ● replica
+
+         After 'kill east': Does it run?
+           yes       writes and reads work, maybe after a pause
+           partly    some requests work, such as reads
+           no        neither writes nor reads work
+
+
+
+         Space next   PgUp back   . black   n notes   ? help   Esc leave
+    - run: render ../../../topologies/lessons/3-three-regions.yaml --panel lesson --keys 'P<Space>' --ascii
+      exit: 0
+      stdout: |2
+         Two, two and one (simulation)                                          1 of 3
+
+         east-heavy-db had more than half of its votes in one region, and stopped with
+         it. The number of votes was right, but the places were not.
+
+
+                        east X           west        north   Quorum         Now
+
+         small-db       X e1             L w1        R n1    2 up, needs 2  no spare
+
+         balanced-db    X e1 X e2        L w1 R w2   R n1    3 up, needs 3  no spare
+
+         east-heavy-db  X e1 X e2 X e3   R w1        R n1    2 up, needs 3  DOWN
+
+         L leader  R replica  X dead
+
+                        Runs
+         small-db       yes
+         balanced-db    yes
+         east-heavy-db  no
+
+
+
+         Space next   PgUp back   . black   n notes   ? help   Esc leave
+    - run: render ../../../topologies/lessons/3-three-regions.yaml --panel lesson --keys 'P<Space>n' --size 160x48
+      exit: 0
+      stdout: |2
+         Two, two and one (simulation)                                                                                                                          1 of 3
+
+
+             east-heavy-db had more than half of its votes in one region, and stopped with it. The number of votes was
+             right, but the places were not.
+
+
+
+             way out:  east-heavy-db  bring back east
+                                      or force a quorum on w1 and n1, if possible (loses recent writes)
+             pauses:   small-db and balanced-db  2 s
+
+             Five votes, placed 2+2+1 over three regions, survive a region, or any two machines. Many expect east-heavy-db to be as good as balanced-db, because
+             both have five votes. Afterwards try the east and a machine in the west.
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         Space next   PgUp back   . black   n notes   ? help   Esc leave
+    - run: render ../shop/input.yaml kill eu-1 --panel stage --size 40x12
+      exit: 0
+      stdout: |2
+         Shop                      step 1 of 1
+         kill eu-1
+         region     ╭─────── eu ────────╮ ╭us─╮
+         az         eu-1 ✕  eu-2    eu-3  us-1
+         orders (3) ✕ n1-3  ● n4-5  ● n6  ·
+          2 up, needs 2 no spare
+         ↓ 2 more, 1 hurt
+         ● replica  ✕ dead  (3) = 3 shards
+
+
+
+         Space next   PgUp back   ? help
+    - run: render ../shop/input.yaml kill eu-1 --panel stage --format cells --ascii
+      exit: 0
+      stdout: |
+        | Shop (simulation)                                                 step 1 of 1
+          1-17 strong, 67-77 faint
+        |
+
+        | kill eu-1
+          1-9 strong
+        |
+
+        |
+
+        |
+
+        | region      +---------- eu ----------+ +- us --+
+          1-6 faint, 13-23 frame, 25-26 strong, 28-38 frame, 40-41 frame, 43-44 strong, 46-48 frame
+        | az          eu-1 X         eu-2   eu-3 us-1      Quorum         Now
+          1-2 faint, 13-26 killed, 28-31 strong, 35-38 strong, 40-43 strong, 50-55 faint, 65-67 faint
+        |
+          13-26 killed-body
+        | orders (3)  X n1-3         R n4-5 R n6 .         2 up, needs 2  no spare
+          1-6 strong, 7-10 faint, 13-26 killed-body, 28-28 ok, 29-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 65-72 at-risk
+        |
+          13-26 killed-body
+        | carts       X n1 X n2 X n3 .      .    .         0 up, needs 2  DATA OFFLINE
+          1-5 strong, 13-26 killed-body, 28-28 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-76 lost
+        |
+          13-26 killed-body
+        | archive     .              .      L n6 S n7 B n8 primary only   running
+          1-7 strong, 13-26 killed-body, 28-28 frame, 35-36 ok, 37-38 faint, 40-41 ok, 42-43 faint, 45-46 ok, 47-48 faint, 65-71 faint
+        |
+          13-26 killed-body
+        | L leader  R replica  S learner  B backup  X dead  (3) = 3 shards
+          1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 43-43 stops, 44-48 faint, 54-64 faint
+        |
+
+        |
+
+        |
+
+        |
+
+        |
+
+        |
+
+        |
+
+        | Space next   PgUp back   . black   n notes   ? help   Esc explore
+          1-5 key, 6-10 faint, 14-17 key, 18-22 faint, 26-26 key, 27-32 faint, 36-36 key, 37-42 faint, 46-46 key, 47-51 faint, 55-57 key, 58-65 faint
+    - run: render ../../../topologies/example.yaml kill feed-7 --panel stage
+      exit: 0
+      stdout: |2
+         An online shop (simulation)                                       step 1 of 1
+
+         kill feed-7
+
+
+
+         region         ╭─────────── us-east-1 ───────────╮ ╭eu-west-1╮
+         az             us-east-1a  us-east-1b  us-east-1c  eu-west-1a  Now
+
+         catalogue (4)  ◒           ◒           ●           ·           no spare
+
+         orders (6)     ◒           ◒           ●           ·           READ-ONLY 1/6
+
+         carts (3)      ◒           ◒           ●           ·           DOWN in 1 of 3
+
+         billing        ★           ·           ◇           ○           running
+
+         shared         feed-7 (power)  DEAD
+         ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
+
+
+
+
+         Space next   PgUp back   . black   n notes   ? help   Esc explore
+    - run: render ../../../topologies/example.yaml kill feed-7 c-rack-1 --panel stage --size 40x12
+      exit: 0
+      stdout: |2
+         An online shop            step 1 of 1
+         kill feed-7 c-rack-1
+         region     ╭─── us-east-1 ────╮ eu…t-1
+         az         1a     1b     1c     1a
+         ca…gue (4) ◒      ◒      ◒      ·
+          1 up, needs 2 DOWN in 2 of 4
+         ↓ 3 more, 2 hurt
+         shared     feed-7 (power)  DEAD
+         ◒ some are down  (4) = 4 shards
+
+
+         Space next   PgUp back   ? help
+    # writes, bars, and an incident
+    - run: render ../../../topologies/lessons/6-split-brain.yaml --panel lesson --size 120x35 --keys '<Space><Space><Space>'
+      exit: 0
+      stdout: |2
+         Split brain (simulation)                                                                                       3 of 5
+
+         A customer on each side buys the last ticket. standby-db confirms both, #13a in the east and #13b in the west:
+         its histories diverge. quorum-db confirms one, on e3 and c1.
+
+
+                     east ⊘          west ⊘          cloud           Quorum                 Now                Data
+
+                     ╭───────────╮   ╭───────────╮
+         standby-db  │ ★ e1 #13a │   │ ★ w1 #13b │   ·               on both sides          SPLIT BRAIN        may lose writes
+                     ╰───────────╯   ╰───────────╯                   #13a, #13b confirmed
+
+                     ╭───────────╮   ╭───────────╮
+         mirror-db   │ ★ e2 #12  │   │ ◌ w2 #12  │   ·               1 reachable, needs 2   DOWN               safe
+                     ╰───────────╯   ╰───────────╯                   #13 refused
+
+                     ╭───────────╮   ╭───────────╮   ╭───────────╮
+         quorum-db   │ ★ e3 #13  │   │ ◌ w3 #12  │   │ ● c1 #13  │   2 reachable, needs 2   no spare           safe
+                     ╰───────────╯   ╰───────────╯   ╰───────────╯   #13 confirmed
+
+         ★ leader  ● replica  ◌ gets no writes  ⊘ link cut  #N last write
+
+
+
+
+
+
+
+
+
+
+
+
+
+         Space next   PgUp back   t try it   n notes   ? help
+    - run: render ../../../topologies/lessons/12-dns-failover.yaml --panel lesson --keys '<Space><Space>'
+      exit: 0
+      stdout: |2
+         DNS failover: why users wait (simulation)                              2 of 3
+
+         Europe was ready all the time. First DNS had to notice. Then users kept the
+         dead address until their cache expired. Lowering the TTL now doesn't help,
+         because the old one is already in the caches.
+
+                      us ✕     europe       Quorum                 Now
+
+         blog         ✕        ●            1 of 2 up              no spare
+
+         shop         ✕        ●            1 of 2 up              no spare
+
+         checkout     ✕        ●            1 of 2 up              no spare
+
+         ● replica  ✕ dead
+
+                   Outage        ░ noticing  ▒ clients switching
+         blog      about 12 min  ░░░░░░░▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒
+         shop      2 min 30 s    ░░░░░░░▒▒▒▒▒
+         checkout  40 s          ░░▒
+
+
+
+         Space next   PgUp back   t try it   n notes   ? help
+    - run: render ../../../topologies/lessons/13-how-far-apart.yaml --panel lesson
+      exit: 0
+      stdout: |2
+         Rack, datacenter, zone, region (simulation)                            1 of 5
+
+         Racks (r1) stand in a datacenter (dc-1). An availability zone (az-1) is one or
+         more datacenters with their own power, and a region (usa) has several zones.
+         Each database keeps its replicas apart at one of these levels.
+
+         region      ╭──────── usa ─────────╮ ╭eu╮ asia
+         zone        ╭─── az-1 ───╮ az-2 az-3 az-4 az-5
+         datacenter  ╭ dc-1 ─╮ dc-2 dc-3 dc-4 dc-5 dc-6
+         rack        r1   r2   r3   r4   r5   r6   r7   Quorum         Now
+         by-rack     ★ m1 ● m2 ● m3 ·    ·    ·    ·    3 up, needs 2  running
+         by-dc       ★ m1 ·    ● m3 ● m4 ·    ·    ·    3 up, needs 2  running
+         by-zone     ★ m1 ·    ·    ● m4 ● m5 ·    ·    3 up, needs 2  running
+         by-region   ★ m1 ·    ·    ·    ·    ● m6 ● m7 3 up, needs 2  running
+         ★ leader  ● replica
+
+                    Write latency
+         by-rack    200 us         ▏
+         by-dc      500 us         ▏
+         by-zone    1.5 ms         █
+         by-region  80 ms          ███████████████████████████████████████████████████
+
+
+         Space next   PgUp back   t try it   n notes   ? help
+    - run: render ../../../topologies/ovh-strasbourg-2021.yaml --keys 'o<Enter>]'
+      exit: 0
+      stdout: |2
+         OVHcloud Strasbourg, March 2021 (simulation)                      step 1 of 3
+
+         00:47: a fire destroys SBG2, and four rooms of SBG1 next to it.
+
+
+
+         site        ╭── strasbourg ───╮ roubaix gravelines
+         building    SBG1 SBG2✕SBG3 SBG4 RBX1    GRA1       Quorum         Now
+
+         intranet    ✕    ✕    ·    ·    ·       ·          primary down   DATA OFFLINE
+
+         forum       ·    ✕    ·    ·    ◇       ·          primary down   DOWN
+
+         shop        ·    ✕    ·    ·    ·       ★          primary only   LOST 1 s
+
+         webs        ●    ·    ●    ●    ·       ·          3 of 3 up      running
+
+         ★ leader  ● replica  ◇ backup  ✕ dead
+
+         why:  forum  only a backup remains, up to 24 h old
+               shop   the replica on shop-standby was behind when it took over
+
+
+         ] next step   u back   i about   ? help   Esc explore

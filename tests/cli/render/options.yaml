@@ -1,0 +1,154 @@
+- name: render-bad
+  steps:
+    - run: render ../shop/input.yaml --size 80
+      exit: 2
+      stderr: |
+        faultline render: a size is columns x rows, each from 1 to 1000, like 80x24; not '80'
+        try 'faultline render --help'
+    - run: render ../shop/input.yaml --size 0x24
+      exit: 2
+      stderr: |
+        faultline render: a size is columns x rows, each from 1 to 1000, like 80x24; not '0x24'
+        try 'faultline render --help'
+    - run: render ../shop/input.yaml --size 80x24x1
+      exit: 2
+      stderr: |
+        faultline render: a size is columns x rows, each from 1 to 1000, like 80x24; not '80x24x1'
+        try 'faultline render --help'
+    - run: render ../shop/input.yaml --size 99999x24
+      exit: 2
+      stderr: |
+        faultline render: a size is columns x rows, each from 1 to 1000, like 80x24; not '99999x24'
+        try 'faultline render --help'
+    - run: render ../shop/input.yaml --size '80 x 24'
+      exit: 2
+      stderr: |
+        faultline render: a size is columns x rows, each from 1 to 1000, like 80x24; not '80 x 24'
+        try 'faultline render --help'
+    - run: render ../shop/input.yaml --keys '<Nokey>'
+      exit: 2
+      stderr: |
+        faultline render: '<Nokey>' contains an unknown key name; run 'faultline keys' to list them
+    - run: render ../shop/input.yaml kill nothing
+      exit: 2
+      stderr: |
+        faultline render: no domain is named 'nothing'; the topology has 'eu', 'us', 'eu-1', 'eu-2', 'dc-a', 'dc-b', 'rack-1', 'rack-2', 'n1', 'n2' and 13 more
+    - run: render ../check-broken-text/input.yaml
+      exit: 1
+      stdout: |
+        ../check-broken-text/input.yaml:4:3: error[FL026] duplicate key 'eu'
+          |
+        4 |   eu: {b: [n3]}
+          |   ^~
+          |
+        3 |   eu: {a: [n1, n2]}
+          |   -- first occurrence
+
+        ../check-broken-text/input.yaml:7:5: error[FL020] unknown key 'systm': not a service field or a parameter of 'raft'
+          |
+        7 |     systm: raft
+          |     ^~~~~
+          = fix: did you mean 'system'?
+
+        ../check-broken-text/input.yaml:9:19: error[FL030] no domain is named 'n9'
+          |
+        9 |       g: [n1, n2, n9]
+          |                   ^~
+          = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
+
+        ../check-broken-text/input.yaml:10:7: error[FL026] duplicate key 'g'
+           |
+        10 |       g: [n3]
+           |       ^
+           |
+         9 |       g: [n1, n2, n9]
+           |       - first occurrence
+
+        ../check-broken-text/input.yaml:10:11: error[FL030] no domain is named 'n3'
+           |
+        10 |       g: [n3]
+           |           ^~
+           = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
+
+          more:  faultline explain FL020 FL026 FL030
+
+        failed: 5 errors
+
+- name: render-copy
+  why: the command that y copies has the options that the answer depends on
+  fixture: render-copy
+  steps:
+    - run: render cluster.yaml --load 80% --keys Ky --size 140x12
+      exit: 0
+      stdout: |2
+         cluster.yaml (simulation)                                                                                 Replicas  Map  Shards  Timeline
+          OVERLOAD   kv is overloaded.  az-1 failed.
+           az-1                                   DEAD  ╭─ az-2 ────────────────────────────────────╮ ╭─ az-3 ────────────────────────────────────╮
+           n1                                           │ n3! 160% kv                               │ │ n4! 160% kv                               │
+           n2                                           │                                           │ │                                           │
+                                                        ╰──────────────────── would stop 1 service ─╯ ╰──────────────────── would stop 1 service ─╯
+
+
+
+
+         faultline whatif cluster.yaml kill az-1 --load 80%   (sent to the terminal's clipboard)
+         ←↑↓→ choose   K heal az-1   u undo   w worst failures   ? help   q quit
+    - run: render etcd.yaml --nodes 2x2 --keys Ky --size 140x12
+      exit: 0
+      stdout: |2
+         Worst permitted placements (simulation)                                                                   Replicas  Map  Shards  Timeline
+          OUTAGE   etcd stops.  zone-1 failed.
+           zone-1                                                        DEAD  ╭─ zone-2 ─────────────────────────────────────────────────────────╮
+           node-1-1                                                            │ node-2-1! etcd                                                   │
+           node-1-2                                                            │ node-2-2  -                                                      │
+                                                                               ╰──────────────────────────────────────── would take data offline ─╯
+
+
+
+
+         faultline whatif etcd.yaml kill zone-1 --nodes 2x2   (sent to the terminal's clipboard)
+         ←↑↓→ choose   K heal zone-1   u undo   S fix   w worst failures   ? help   q quit
+    - run: render --load 80% --keys Ky --size 140x12
+      exit: 0
+      stdout: |2
+         An online shop (simulation)                                                                               Replicas  Map  Shards  Timeline
+          DATA OFFLINE   3 of 4 services stop, billing loses writes.  us-east-1 failed.
+           us-east-1                                                                                            DEAD  ╭─ eu-west-1 › eu-west-1a ──╮
+             us-east-1a                         us-east-1b                         us-east-1c                         │ d1! 120% d2               │
+               a-rack-1        a-rack-2           b-rack-1        b-rack-2           c-rack-1        c-rack-2         │                           │
+               a1              a3                 b1              b3                 c1              c3               │                           │
+               a2              a4                 b2              b4                 c2              c4               │                           │
+                                                                                                                      │                           │
+                                                                                                                      ╰─ would take data offline ─╯
+         Shared   feed-7 (power)  a-rack-1, b-rack-1
+         faultline --after 'kill us-east-1' --load 80%   (sent to the terminal's clipboard)
+         ←↑↓→ choose   K heal us-east-1   u undo   S fix   w worst failures   ? help   q quit
+
+- name: render-scenario
+  run: render --panel domains ../shop/input.yaml --scenario double --size 80x24 --ascii
+  exit: 0
+  stdout: |2
+     Shop (simulation)                             Replicas  Map  Shards  Timeline
+
+      DATA OFFLINE   2 of 3 services stop.  eu-1 and eu-2 failed.
+
+     +->eu<--------------------------------------+ +- us > us-1 > dc-d > rack-1 --+
+     |   eu-1         DEAD    eu-2         DEAD  | | n7  n8                       |
+     |     rack-1             n4  n5             | |                              |
+     |     n1  n2                                | |                              |
+     |     rack-2                                | |                              |
+     |     n3                                    | |                              |
+     |                                           | |                              |
+     | 3!                                        | |                              |
+     |   n6!                                     | |                              |
+     +----------------- would take data offline -+ +------------------ no outage -+
+     !        weak spot: its failure alone already does damage
+     Shared   feed-7 (power)  dc-a, dc-b
+
+     Service  Now                     If eu fails too
+     orders    DOWN  may lose writes  data offline
+     carts     DATA OFFLINE           no change
+     archive  running                 down, may lose 30 s
+     If eu is shut down instead: archive would stop
+     - start > kill eu-1 eu-2 -----------------------------------------------------
+     arrows choose   K kill eu   u undo   S fix   D shut it down   ? help   q quit

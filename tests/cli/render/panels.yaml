@@ -1,0 +1,1753 @@
+- name: render-panels
+  steps:
+    - run: render ../shop/input.yaml kill eu-1 --panel groups --ascii
+      exit: 0
+      stdout: |2
+         Shop (simulation)                             Replicas  Map  Shards  Timeline
+
+          DATA OFFLINE   carts stops.  eu-1 failed.
+
+         Shard             Now                       Stopped (RTO)     Leader
+        >carts-0            DATA OFFLINE             until back        none (was n1)
+         orders-0          no spare                  for 7 s           elected
+         orders-1          no spare                  for 7 s           elected
+         orders-2          no spare                  for 7 s           elected
+         archive-0         running                   no                n6
+         - carts-0 --------------------------------------------------------------------
+          Service  Quorum         Now   Data     RPO        RTO
+          carts    0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
+          n1  DEAD   replica, in eu-1, which failed
+          n2  DEAD   replica, in eu-1, which failed
+          n3  DEAD   replica, in eu-1, which failed
+          why:      none of the 2 replicas needed to read or write is available
+                    no copy of the data is up, and there is no backup
+          way out:  bring back eu-1
+          Press R to bring back eu-1.
+
+
+         - start > kill eu-1 ----------------------------------------------------------
+         arrows choose   R heal eu-1   f filter   u undo   > sort   ? help   q quit
+    - run: render ../shop/input.yaml kill eu-1 --panel why --ascii --size 60x16
+      exit: 0
+      stdout: |2
+         Shop (simulation)         Replicas  Map  Shards  Timeline
+          DATA OFFLINE   carts stops.  eu-1 failed.
+         - Problems -----------------------------------------------
+        >carts    0 up, needs 2  OFFLINE  way out: bring back eu-1
+         pauses:  orders: 7 s
+
+         eu (region)
+         If it fails: 3 shards have data offline, 1 stops, 1 may
+           lose 30 s
+           Service           Quorum         Then  Data
+           orders, 3 shards  0 up, needs 2  DOWN  OFFLINE
+           archive           primary down   DOWN  may lose 30 s
+         If it is shut down: 4 shards stop
+
+         - start > kill eu-1 --------------------------------------
+         Esc back   u undo   S fix   w worst failures   ? help
+    - run: render ../shop/input.yaml kill eu-1 --panel timeline --ascii --size 60x16
+      exit: 0
+      stdout: |2
+         Shop (simulation)         Replicas  Map  Shards  Timeline
+          DATA OFFLINE   carts stops.  eu-1 failed.
+         0   start
+           all running
+        >1   kill eu-1  here
+           carts  DATA OFFLINE
+
+
+
+
+
+
+
+
+         - start > kill eu-1 --------------------------------------
+         Enter go there   u undo   = compare with here   ? help
+    - run: render ../shop/input.yaml kill eu-1 --panel services --ascii --size 60x16
+      exit: 0
+      stdout: |2
+         Shop (simulation)         Replicas  Map  Shards  Timeline
+          DATA OFFLINE   carts stops.  eu-1 failed.
+          Services
+         What is the worst if one more fails?
+        >orders no spare
+           node: DOWN, rack: DOWN, datacenter: DOWN, AZ: DOWN,
+           region: DOWN, shared domain: DOWN
+         2 more below
+
+         - orders --------------------- 3 more lines: press Space -
+         Met while everything is up: survive az, survive rack.
+         risk:  if n4 fails: DOWN
+                if dc-b/rack-1 fails: DOWN
+                if dc-b fails: DOWN
+         - start > kill eu-1 --------------------------------------
+         Enter details   S fix   u undo   ? help   Esc back
+    - run: render ../shop/input.yaml --panel group
+      exit: 2
+      stderr: |
+        faultline render: option '--panel' is domains, groups, why, timeline, map, services, matrix, lesson, stage or replicas, not 'group'; did you mean 'groups'?
+        try 'faultline render --help'
+
+- name: screen-latency
+  files:
+    input.yaml: |
+      # Five voters over three regions, 2+2+1: what a database that must survive a region comes to.
+      #
+      # What it teaches: any region may go, and any two nodes. The home region holds two voters and the leader, so
+      # that writes need the nearest other region and no more; the fifth voter, far away, is asked only when one of
+      # the near ones is gone (CockroachDB documentation, "Multi-Region Survival Goals": SURVIVE REGION FAILURE
+      # raises the replication factor to five). Followers in the third region serve reads that may be old.
+      faultline: 1
+      title: Five voters over three regions
+
+      topology:
+        us-east-1:
+          use1-a: {dc-use1-a: {rack-1: [e1, e2]}}
+          use1-b: {dc-use1-b: {rack-1: [e3, e4]}}
+        us-east-2:
+          use2-a: {dc-use2-a: {rack-1: [o1, o2]}}
+          use2-b: {dc-use2-b: {rack-1: [o3, o4]}}
+        us-west-2:
+          usw2-a: {dc-usw2-a: {rack-1: [w1, w2]}}
+          usw2-b: {dc-usw2-b: {rack-1: [w3]}}
+
+      domains:
+        root: {rtt: 65ms}
+
+      links:
+        - {between: [us-east-1, us-east-2], rtt: 12ms}
+
+      services:
+        accounts:
+          detect: 6s
+          elect: 3s
+          stale: serve
+          spread: {region: 2, az: 1}
+          survive: [region, 2 node, az + node]
+          rpo: 0
+          rto: 10s
+          groups:
+            range-0: [e1, e3, o1, o3, w1]
+            range-1: [e2, e4, o2, o4, w2]
+            range-2: [e3, e1, o3, o1, w1]
+            range-3:
+              - e4
+              - e2
+              - o4
+              - o2
+              - w1
+              - {at: w3, role: learner}
+
+      scenarios:
+        home-region-lost: [kill us-east-1, heal us-east-1]
+  steps:
+    - run: render --panel domains input.yaml
+      exit: 0
+      stdout: |2
+         Five voters over three regions (simulation)   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ┏━ us-east-1 ━━━━━━━━━━━━┓ ╭─ us-east-2 ───────────╮ ╭─ us-west-2 ───────────╮
+         ┃ ╭─ use1-a ───────────╮ ┃ │ ╭─ use2-a ──────────╮ │ │ ╭─ usw2-a ──────────╮ │
+         ┃ │ e1                 │ ┃ │ │ o1                │ │ │ │ w1                │ │
+         ┃ │ e2                 │ ┃ │ │ o2                │ │ │ │ w2                │ │
+         ┃ ╰──────── no outage ─╯ ┃ │ ╰─────── no outage ─╯ │ │ ╰─────── no outage ─╯ │
+         ┃ ╭─ use1-b ───────────╮ ┃ │ ╭─ use2-b ──────────╮ │ │ ╭─ usw2-b ──────────╮ │
+         ┃ │ e3                 │ ┃ │ │ o3                │ │ │ │ w3                │ │
+         ┃ │ e4                 │ ┃ │ │ o4                │ │ │ ╰─────── no outage ─╯ │
+         ┃ ╰──────── no outage ─╯ ┃ │ ╰─────── no outage ─╯ │ │                       │
+         ┗━━━━━━━━━━━━ no outage ━┛ ╰─────────── no outage ─╯ ╰─────────── no outage ─╯
+
+
+         Service   Now      If us-east-1 fails
+         accounts  running  no spare, pauses 9 s
+         If us-east-1 is shut down instead: no outage
+
+
+
+         ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
+         ←↑↓→ choose   K kill us-east-1   D shut it down   w worst   ? help   q quit
+    - run: render --panel domains --keys '23' input.yaml
+      exit: 0
+      stdout: |2
+         Five voters over three regions (simulation)   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ─ Problems ───────────────────────────────────────────────────────────────────
+        > Nothing is down or at risk.
+
+          Service                  Quorum         Now      Data  RPO  RTO
+          accounts, shard range-0  5 up, needs 3  running  safe  0    0
+          e1  up   leader, in rack-1
+          e3  up   replica, in rack-1
+          o1  up   replica, in rack-1
+          o3  up   replica, in rack-1
+          w1  up   replica, in rack-1
+
+          Next failures that would hurt: none, it survives any single one
+          write latency 12 ms › 65 ms if region us-east-1 fails
+          write latency 12 ms › 65 ms if region us-east-2 fails
+
+
+
+
+         ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
+         ↑↓ choose   Esc back   w worst failures   ? help   q quit
+    - run: render --panel domains --size 120x36 --keys '/o1<Enter>K2' input.yaml
+      exit: 0
+      stdout: |2
+         Five voters over three regions (simulation)                                           Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   accounts keeps running.  o1 failed.
+
+         Shard             Now                         Replicas     Data (RPO)         Stopped (RTO)     Leader
+        >accounts/range-0  degraded                    4 of 5 up    safe               no                e1
+         accounts/range-2  degraded                    4 of 5 up    safe               no                e3
+         accounts/range-1  running                     5 of 5 up    safe               no                e2
+         accounts/range-3  running                     6 of 6 up    safe               no                e4
+         ─ accounts/range-0 ───────────────────────────────────────────────────────────────────────────────────────────────────
+          Service                  Quorum         Now       Data  RPO  RTO
+          accounts, shard range-0  4 up, needs 3  degraded  safe  0    0
+          e1  up     leader, in rack-1
+          e3  up     replica, in rack-1
+          o1  DEAD   replica, in rack-1
+          o3  up     replica, in rack-1
+          w1  up     replica, in rack-1
+          why:  4 of 5 replicas are up
+
+          Next failures that would hurt, worst first
+            region us-east-1: stale reads
+          write latency 12 ms › 65 ms if node e1 fails
+          write latency 12 ms › 65 ms if node e3 fails
+          write latency 12 ms › 65 ms if node o3 fails
+
+
+
+
+
+
+
+
+
+
+         ─ start › kill o1 ────────────────────────────────────────────────────────────────────────────────────────────────────
+         ↑↓ choose   R heal o1   f filter   u undo   > sort   ? help   q quit
+
+- name: screen-load
+  why: an overload is shown instead of SLOW
+  files:
+    input.yaml: |
+      faultline: 1
+      levels: [az, node]
+      topology: {a: [b1], b: [b2], c: [b3]}
+      domains: {node: {load: 60%}}
+      services:
+        o: {system: kafka, shards: {s0: [b1, b2, b3], s1: [b2, b3, b1], s2: [b3, b1, b2]}}
+  steps:
+    - run: render --keys '' input.yaml kill b1 then slow b2 200ms --size 120x36
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                                                               Replicas  Map  Shards  Timeline
+
+          OVERLOAD   o is overloaded.  b1 failed.
+
+           a                               DEAD  ╭─ b ─────────────────────────────────╮ ╭─ c ────────────────────────────────╮
+           b1 DEAD                               │ b2 120%                             │ │ b3                                 │
+                                                 ╰───────────── would overload 1 node ─╯ ╰──────────── would overload 1 node ─╯
+
+
+
+         Service  Now
+         o        OVERLOADED
+
+
+         ─ Problems ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+         why:      writes wait for b2
+                   no failover starts while b2 answers within 9 s
+         way out:  shut down b2, if 'can' says yes
+         load:     b2 is the busiest: 60% before, at least 120% afterward
+         assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
+                   o keeps a majority of controllers
+
+
+
+
+
+
+
+
+
+
+
+
+
+         ─ start › kill b1 › slow b2 200ms ────────────────────────────────────────────────────────────────────────────────────
+         ←↑↓→ choose   u undo   w worst failures   Z slow it down   ? help   q quit
+    - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60%
+      exit: 0
+      stdout: |2
+         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   2 requirements are missed.
+
+         ┏━ us-east-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
+         ┃ ╭─ us-east-1a ─────────╮ ╭─ us-east-1b ─────────╮ ╭─ us-east-1c ─────────╮ ┃
+         ┃ │ ╭─ a-rack-1 ───────╮ │ │ ╭─ b-rack-1 ───────╮ │ │ ╭─ c-rack-1 ───────╮ │ ┃
+         ┃ │ │ b01              │ │ │ │ b05              │ │ │ │ b09              │ │ ┃
+         ┃ │ │ b02              │ │ │ │ b06              │ │ │ │ b10              │ │ ┃
+         ┃ │ ╰─────── overload ─╯ │ │ ╰─── would stop 1 ─╯ │ │ ╰─────── overload ─╯ │ ┃
+         ┃ │ ╭─ a-rack-2 ───────╮ │ │ ╭─ b-rack-2 ───────╮ │ │ ╭─ c-rack-2 ───────╮ │ ┃
+         ┃ │ │ b03              │ │ │ │ b07              │ │ │ │ b11              │ │ ┃
+         ┃ │ │ b04              │ │ │ │ b08              │ │ │ │ b12              │ │ ┃
+         ┃ │ ╰─────── overload ─╯ │ │ ╰─────── overload ─╯ │ │ ╰─────── overload ─╯ │ ┃
+         ┃ ╰ overloads 4 brokers ─╯ ╰─────── would stop 1 ─╯ ╰ overloads 4 brokers ─╯ ┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would take data offline ━┛
+
+
+         Service  Now      If us-east-1 fails
+         orders   running  data offline
+         If us-east-1 is shut down instead: orders would stop
+
+         ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
+         ←↑↓→ choose   K kill us-east-1   S fix   D shut it down   ? help   q quit
+    - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
+      exit: 0
+      stdout: |2
+         Twelve brokers, sixty partitions, one…
+         Replicas   Map   Shards │ Timeline
+
+          OVERLOAD   orders is overloaded.
+          us-east-1a failed.
+
+         What would happen if one more fails
+         ┏━ us-east-1 ━━ would take data offline ━┓
+         ┃   us-east-1a  DEAD                     ┃
+         ┃    a-rack-1           a-rack-2         ┃
+         ┃   b01  b02           b03  b04          ┃
+         ┃                                        ┃
+         ┃                                        ┃
+         ┃╭─ us-east-1b ── would stop 60 shards ─╮┃
+         ┃│╭─ b-rack-1 120% ─╮╭─ b-rack-2 120% ─╮│┃
+         ┃││ b05! b06!       ││ b07! b08!       ││┃
+         ┃│╰─ would stop 30 ─╯╰─ would stop 30 ─╯│┃
+         ┃╰──────────────────────────────────────╯┃
+         ┃╭─ us-east-1c ── would stop 59 shards ─╮┃
+         ┃│╭─ c-rack-1 ──────╮╭─ c-rack-2 ──────╮│┃
+         ┃││ b09! b10!       ││ b11! b12!       ││┃
+         ┃│╰─ would stop 29 ─╯╰─ would stop 30 ─╯│┃
+         ┃╰──────────────────────────────────────╯┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
+         !  weak spot: it alone does damage
+
+         ─ Problems ───────────────────────────────
+         pauses:   orders, 59 of 60 partitions: 9 s
+         load:     b05 is the busiest: 60% before,
+                   at least 120% afterward
+                   3 others are over capacity
+         ↓ problems
+
+         If us-east-1 fails too
+         orders  data offline
+         If us-east-1 is shut down instead:
+         orders would stop
+
+         ─ start › kill us-east-1a ────────────────
+         K kill us-east-1   u undo   S fix   ? help
+    - run: render ../../../topologies/kafka-like.yaml --load 60% --panel services
+      exit: 0
+      stdout: |2
+         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   2 requirements are missed.
+
+          Services   What is the worst if one fails?
+         Service  broker      rack       AZ           region
+        >orders   pauses 9 s  READ-ONLY  ✕ READ-ONLY  DOWN
+
+         ─ orders ─────────────────────────────────────────────────────────────────────
+         Met while everything is up: survive az (data), survive 2 broker (data).
+         missed:  spread at most 1 per az: 2 in us-east-1b
+                  survive az (writes, reads): stops with us-east-1b
+                  survive az (load 100%): b09 at 132% with us-east-1b
+                  survive broker (load 100%): b06 at 120% with b01
+         risk:    if b01 fails: pauses 9 s
+                  if b-rack-1 fails: READ-ONLY
+                  if us-east-1b fails: READ-ONLY
+                  if us-east-1 fails: DOWN, data offline
+
+
+
+
+         ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
+         ↑↓ choose   Enter details   S fix   ? help   Esc back
+    - run: render ../../../topologies/kafka-like.yaml --load 60% --panel services kill b05
+      exit: 0
+      stdout: |2
+         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+
+          OVERLOAD   orders is overloaded.  b05 failed.
+
+          Services   What is the worst if one more fails?
+         Service  Now         broker     rack       AZ         region
+        >orders   OVERLOADED  READ-ONLY  READ-ONLY  READ-ONLY  DOWN
+
+         ─ orders ─────────────────────────────────────────────────────────────────────
+         Met while everything is up: survive az (data), survive 2 broker (data).
+         missed:  spread at most 1 per az: 2 in us-east-1b
+                  survive az (writes, reads): stops with us-east-1b
+                  survive az (load 100%): b09 at 132% with us-east-1b
+                  survive broker (load 100%): b06 at 120% with b01
+         risk:    if b10 fails: READ-ONLY
+                  if c-rack-1 fails: READ-ONLY
+                  if us-east-1c fails: READ-ONLY
+                  if us-east-1 fails: DOWN, data offline
+
+
+
+
+         ─ start › kill b05 ───────────────────────────────────────────────────────────
+         ↑↓ choose   Enter details   S fix   u undo   ? help   Esc back
+    - run: render ../../../topologies/kafka-like.yaml --load 60% --panel timeline kill b05
+      exit: 0
+      stdout: |2
+         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+
+          OVERLOAD   orders is overloaded.  b05 failed.
+
+         Step                        orders
+         0   start                   running
+        >1   kill b05  here          OVERLOADED
+         ─ Details ────────────────────────────────────────────────────────────────────
+          Step 1, kill b05: orders is overloaded.
+          Service                      Quorum              Now         Data
+          orders, 15 of 60 partitions  2 in sync, needs 2  OVERLOADED  safe
+          orders, 45 of 60 partitions  3 in sync, needs 2  OVERLOADED  safe
+          load:  b10 is the busiest: 60% before, at least 108% afterward
+
+          Recovery     right after the step, 45 of 60 shards accepted writes
+          15 shards    ━━━━━━━━  9 s            detect 9 s
+
+
+
+
+
+
+         ─ start › kill b05 ───────────────────────────────────────────────────────────
+         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+
+- name: screen-moves
+  files:
+    cluster.yaml: |
+      faultline: 1
+      levels: [az, rack, node]
+      topology:
+        a: {ra: [a1, a2], rb: [a3, a4]}
+        b: {rc: [b1, b2], rd: [b3, b4]}
+        c: {re: [c1, c2], rf: [c3, c4]}
+      services:
+        orders:
+          spread: {az: 1}
+          survive: [az]
+          groups:
+            orders-0: [a1, b1, c1]
+            orders-1: [a1, a3, c1]        # the leader stays
+            orders-2: [b1, b2, b3]
+            orders-3: [c1, a2, a4]
+        kv:
+          survive: [az, rack]
+          groups:
+            kv-0: [a1, a2, a3, b1, b3]
+    lagging.yaml: |
+      faultline: 1
+      topology: {r: {a: [n1], b: [n2], c: [n3]}}
+      services:
+        db:
+          system: postgres-patroni
+          survive: [az]
+          replicas: [n1, n2, n3]
+    slow.yaml: |
+      faultline: 1
+      topology: {r: {a: [n1], b: [n2], c: [n3]}}
+      services:
+        db:
+          system: postgres-patroni
+          rto: 5s
+          survive: {writes: [az], reads: [az]}
+          replicas: [n1, n2, n3]
+  steps:
+    - run: render --keys 2S --size 60x14 cluster.yaml
+      exit: 0
+      stdout: |2
+         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   3 requirements are missed.
+          Moves
+         Shard     Change
+        >orders-1  move from a3 to b4
+
+         ─ orders-1 ───────────────────────────────────────────────
+         orders-1 then meets its requirements.
+         then:  writes take 1.5 ms instead of 1 ms (estimated)
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────
+         Enter apply 1 move   ? help   Esc back
+    - run: render --keys 2jjS --size 60x14 cluster.yaml
+      exit: 0
+      stdout: |2
+         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   3 requirements are missed.
+          Moves
+         Shard     Change
+        >orders-3  move from a2 to b4
+
+         ─ orders-3 ───────────────────────────────────────────────
+         orders-3 then meets its requirements.
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────
+         Enter apply 1 move   ? help   Esc back
+    - run: render --keys 2S --size 60x14 cluster.yaml kill a
+      exit: 0
+      stdout: |2
+         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+          OUTAGE   Both services stop.  a failed.
+          Moves
+         Shard     Change
+        >orders-1  move from a1 to b4
+         orders-1  move from a3 to c3
+         orders-1  no fix was found
+
+         ─ orders-1 ───────────────────────────────────────────────
+         then:  writes take 1.5 ms instead of 1 ms (estimated)
+
+
+         ─ start › kill a ─────────────────────────────────────────
+         Enter apply 2 moves   ? help   Esc back
+    - run: render --keys 2S --size 40x12 cluster.yaml kill a and kill b
+      exit: 0
+      stdout: |2
+         cluster.yaml (simulation)
+          DATA OFFLINE   Both services stop.
+          Moves
+         Shard     Change
+        >orders-2  move from b1 to c2
+         orders-2  move from b2 to c3
+         orders-2  move from b3 to c4
+         orders-2  no fix was found
+
+
+         ─ start › kill a b ───────────────────
+         Enter apply 3 moves   ? help   Esc back
+    # without a selected shard, for the whole file
+    - run: render --keys S --size 60x14 cluster.yaml
+      exit: 0
+      stdout: |2
+         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   3 requirements are missed.
+          Moves
+         Shard     Change
+        >orders-1  move from a3 to b4
+         orders-2  move from b2 to c2
+         orders-2  move from b3 to a3
+         ↓ 2 more
+         ─ orders-1 ───────────────────────────────────────────────
+         orders-1 then meets its requirements.
+         then:  writes take 1.5 ms instead of 1 ms (estimated)
+
+         ─ Nothing real is touched. ───────────────────────────────
+         Enter apply 5 moves   ? help   Esc back
+    - run: render --keys 2GS --size 60x14 cluster.yaml
+      exit: 0
+      stdout: |2
+         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   3 requirements are missed.
+          Moves
+
+         Nothing has to change for orders-0.
+
+
+
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────
+         ? help   Esc back
+    # where no moves are enough, Enter changes a setting
+    - run: render --keys 'S<Enter>' --size 80x24 lagging.yaml
+      exit: 0
+      stdout: |2
+         lagging.yaml   1 edit not saved               Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ┏━ r ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
+         ┃ ╭─ a ──────────────────╮ ╭─ b ──────────────────╮ ╭─ c ──────────────────╮ ┃
+         ┃ │ n1!                  │ │ n2!                  │ │ n3!                  │ ┃
+         ┃ ╰─── would pause 40 s ─╯ ╰─── would pause 30 s ─╯ ╰─── would pause 30 s ─╯ ┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would take data offline ━┛
+         !        weak spot: its failure alone already does damage
+
+         Service  Now      If r fails
+         db       running  data offline
+         If r is shut down instead: db would stop
+
+
+
+
+
+
+
+
+         set 'synchronous_mode: true' for db. Press E to save.
+         ←↑↓→ choose   E save   K kill r   u undo   D shut it down   ? help   q quit
+    # where the requirement is about time, moving replicas doesn't help
+    - run: render --keys S --size 80x24 slow.yaml
+      exit: 0
+      stdout: |2
+         slow.yaml (simulation)                        Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   1 requirement is missed.
+
+          Moves   What should change?
+         Service  Change
+        >db       no fix was found
+         db       or, to accept the risk, set 'rto: 40s' for db
+
+         ─ db ─────────────────────────────────────────────────────────────────────────
+         why:  'db' pauses 40 s if az a fails
+
+
+
+
+
+
+
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────────────────────────
+         ↑↓ choose   ? help   Esc back
+
+- name: screen-overlays
+  files:
+    input.yaml: |
+      faultline: 1
+      title: Payments
+
+      levels: [region, az, rack, node]
+
+      topology:
+        eu-west:
+          eu-west-a: {rack-1: [a1, a2], rack-2: [a3]}
+          eu-west-b: {rack-3: [b1, b2]}
+          eu-west-c: {rack-4: [c1, c2]}
+        us-east:
+          us-east-a: {rack-5: [d1]}
+
+      shared:
+        feed-9: {kind: power, members: [rack-1, rack-3]}
+        kernel-6.1: {kind: release, members: [c1, d1]}
+
+      services:
+        ledger:
+          system: raft
+          groups:
+            ledger-0: [a1, b1, c1]
+            ledger-1: [a2, b2, c2]
+            ledger-2: [a1, a3, b1]
+        events:
+          system: kafka
+          min_insync: 2
+          groups:
+            events-0: [a3, b2, c1]
+            events-1: [b1, c2, a1]
+        archive:
+          replicas: [a2, {at: d1, role: learner}]
+  steps:
+    - run: render --panel domains --keys '?' input.yaml
+      exit: 0
+      stdout: |2
+         Help   PgDn: all keys, and the words                                 Esc back
+         Make it fail              Ask                       Look around
+         K     kill, or heal       3     all problems        Enter zoom in, or open
+         D     shut down cleanly   6     what survives what  Esc   go back
+         X     cut off the network w     worst failures      e     smaller domains
+         Z     slow down           m     each column's harm  c     larger domains
+         Space mark several        d     maintenance batches /     find a name
+         R     heal                W     how to recover      f     filter shards
+         T     let time pass                                 v     show replicas
+         u     undo                                          Tab   next view
+         :     type an action
+                                                             Show and keep
+         Repair the file                                     p     quiz mode
+         S     suggest a fix                                 P     present
+         E     save your edits                               o     scenarios, sessions
+         r     read the file again                           y     copy the command
+                                                             Y     save a picture
+
+         A filled domain has failed. A frame says what its failure would do.
+
+
+
+
+         PgDn more   / search help   ? help   Esc back
+    - run: render --panel domains --keys '?<PgDn>' input.yaml
+      exit: 0
+      stdout: |2
+         Help   lines 22 to 43 of 182                                         Esc back
+
+         Everything that works here
+         K               kill the selected domain; again: heal it
+         D               drain it: an orderly shutdown, no replica moves
+         X               cut it off; 2 marked: cut them from each other
+         Z               slow it down by 200 ms; again: as fast as before
+         R               heal the selected domain; on a shard, its failed replicas
+         T               let time pass: systems replace lost replicas
+         S               what should change, to meet requirements
+         E               save your edits; shows them and asks first
+         u [             undo the last step or edit
+         ] ^R            redo it, or take the next step of a scenario
+         Space           mark several, then act on all in one step
+         w               worst failures: what does the most damage
+         d               what can be shut down together
+         W               what should come back first after failures
+         m               matrix: what each failure would do to each service
+         t               the lesson of this file
+         p               quiz mode: predict first, then see
+         P               presentation mode: slides for an audience
+         /               find a name in the current list; in help, a word
+         n               next match
+         PgDn more   / search help   ? help   Esc back
+    - run: render --panel domains --keys ':kill a1<Enter>w<Right><Right>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          NO SPARE   2 of 3 services have no spare.  a1 failed.
+
+          Worst failures   Which next failure does the most damage?              ←→ AZs
+         What fails      What happens
+        >eu-west-b (AZ)  3 shards stop
+         eu-west-a (AZ)  2 shards stop, 1 may lose writes
+         eu-west-c (AZ)  2 shards stop
+         1 other         no outage
+
+         ─ eu-west-b (AZ) ─────────────────────────────────────────────────────────────
+         down       ledger
+         read-only  events
+
+
+
+
+
+
+
+
+         ─ start › kill a1 ────────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill eu-west-b   p two at once   u undo   ? help   Esc back
+    - run: render --panel domains --keys ':kill rack<Tab>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP
+
+         ┏━ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ us-east › us-east-a ────────╮
+         ┃ ╭─ eu-west-a ──────╮ b                    ┃ │ d1                           │
+         ┃ │ rack-1!          │   b1  b2             ┃ │                              │
+         ┃ │   a1  a2!        │                      ┃ │                              │
+         ┃ │ rack-2           │                      ┃ │                              │
+         ┃ │   a3             │                      ┃ │                              │
+         ┃ ╰─── would stop 2 ─╯                      ┃ │                              │
+         ┃ c                                         ┃ │                              │
+         ┃   c1  c2                                  ┃ │                              │
+         ┗━━━━━━━━━━━━━━━━━ would take data offline ━┛ ╰────────────────── no outage ─╯
+         !        weak spot: its failure alone already does damage
+         Shared   feed-9 (power)  rack-1, rack-3  would stop 5 shards     1 more
+
+         Service  Now
+         ledger   running
+         events   running
+         archive  running
+
+         :  kill rack-
+         rack-1  rack-2  rack-3  rack-4  rack-5
+    - run: render --panel domains --size 120x40 --keys 'w' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                                                                 Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP
+
+          Worst failures   Which single failure does the most damage?                                             ←→ all levels
+         What fails        What happens
+        >eu-west (region)  5 shards have data offline, 1 stops, 1 may lose writes
+         feed-9 (power)    5 shards stop, 4 may lose writes
+         eu-west-a (AZ)    2 shards stop, 2 may lose writes
+         a2 (node)         1 shard stops, 1 may lose writes
+         16 others         no outage
+
+         ─ eu-west (region) ───────────────────────────────────────────────────────────────────────────────────────────────────
+         offline  ledger and events
+         down     archive
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────────────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill eu-west   p two at once   t writes only   Enter on the map   ? help   Esc back
+
+- name: screen-pairs
+  files:
+    input.yaml: |
+      faultline: 1
+      title: Payments
+
+      levels: [region, az, rack, node]
+
+      topology:
+        eu-west:
+          eu-west-a: {rack-1: [a1, a2], rack-2: [a3]}
+          eu-west-b: {rack-3: [b1, b2]}
+          eu-west-c: {rack-4: [c1, c2]}
+        us-east:
+          us-east-a: {rack-5: [d1]}
+
+      shared:
+        feed-9: {kind: power, members: [rack-1, rack-3]}
+        kernel-6.1: {kind: release, members: [c1, d1]}
+
+      services:
+        ledger:
+          system: raft
+          groups:
+            ledger-0: [a1, b1, c1]
+            ledger-1: [a2, b2, c2]
+            ledger-2: [a1, a3, b1]
+        events:
+          system: kafka
+          min_insync: 2
+          groups:
+            events-0: [a3, b2, c1]
+            events-1: [b1, c2, a1]
+        archive:
+          replicas: [a2, {at: d1, role: learner}]
+  steps:
+    - run: render --panel domains --keys ':kill a1<Enter>wp<Right><Right>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          NO SPARE   2 of 3 services have no spare.  a1 failed.
+
+          Worst failures   Which two do the most damage together?              ←→ nodes
+         What fails  What happens
+        >b1 and c2   1 shard has data offline, 2 stop
+         a3 and b1   1 shard has data offline, 2 stop
+         b1 and c1   1 shard has data offline, 2 stop
+         a2 and c2   3 shards stop, 2 may lose writes
+         a3 and c1   3 shards stop
+         a2 and b2   2 shards stop, 2 may lose writes
+         a3 and b2   2 shards stop
+         b2 and c1   2 shards stop
+         b2 and c2   2 shards stop
+
+         ─ b1 and c2 ──────────────────────────────────────────────────────────────────
+         1 shard is hurt only if both fail.
+         offline  events
+         down     ledger
+
+
+         ─ start › kill a1 ────────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill both   p one at a time   t writes only   ? help   Esc back
+    - run: render --panel domains --size 120x36 --keys 'wp<Right><Right>t<Down>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                                                                 Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP
+
+          Worst failures   Which two do the most damage together?                                         writes only  ←→ nodes
+         What fails  What happens
+         a1 and b1   3 shards stop
+        >a2 and b2   2 shards stop
+         a2 and c2   2 shards stop
+         a1 and a3   1 shard stops
+         a1 and c1   1 shard stops
+         a1 and c2   1 shard stops
+         a3 and b1   1 shard stops
+         a3 and b2   1 shard stops
+         a3 and c1   1 shard stops
+         b1 and c1   1 shard stops
+         b1 and c2   1 shard stops
+         b2 and c1   1 shard stops
+         b2 and c2   1 shard stops
+
+         ─ a2 and b2 ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+         1 shard is hurt only if both fail.
+         down  ledger and archive
+
+
+
+
+
+
+
+
+
+
+
+         ─ Nothing real is touched. ───────────────────────────────────────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill both   p one at a time   t reads only   Enter on the map   ? help   Esc back
+    - run: render --panel domains --keys 'wp<Right><Right><Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP
+
+         ╭─ eu-west ─────────────────────────────────╮ ╭─ us-east › us-east-a ────────╮
+         │ ╭─ eu-west-a ──────╮ b                    │ │ d1                           │
+         │ │ rack-1!          │   *b1 b2             │ │                              │
+         │ │   *a1 a2!        │                      │ │                              │
+         │ │ rack-2           │                      │ │                              │
+         │ │   a3             │                      │ │                              │
+         │ ╰─── would stop 2 ─╯                      │ │                              │
+         │ c                                         │ │                              │
+         │   c1  c2                                  │ │                              │
+         ╰───────────────── would take data offline ─╯ ╰────────────────── no outage ─╯
+         !        weak spot: its failure alone already does damage
+         Shared   feed-9 (power)  rack-1, rack-3  would stop 5 shards     1 more
+
+         Service  Now      If these 2 fail
+         ledger   running  down in 2 of 3 shards, may lose writes
+         events   running  read-only in 1 of 2 partitions
+         archive  running  running
+         If these 2 are shut down instead: 2 services would stop
+         ─ Nothing real is touched. ───────────────────────────────────────────────────
+         ←↑↓→ choose   K kill the 2 marked   D shut it down   w worst   ? help   q quit
+
+- name: screen-panels
+  files:
+    input.yaml: |
+      faultline: 1
+      title: Payments
+
+      levels: [region, az, rack, node]
+
+      topology:
+        eu-west:
+          eu-west-a: {rack-1: [a1, a2], rack-2: [a3]}
+          eu-west-b: {rack-3: [b1, b2]}
+          eu-west-c: {rack-4: [c1, c2]}
+        us-east:
+          us-east-a: {rack-5: [d1]}
+
+      shared:
+        feed-9: {kind: power, members: [rack-1, rack-3]}
+        kernel-6.1: {kind: release, members: [c1, d1]}
+
+      services:
+        ledger:
+          system: raft
+          groups:
+            ledger-0: [a1, b1, c1]
+            ledger-1: [a2, b2, c2]
+            ledger-2: [a1, a3, b1]
+        events:
+          system: kafka
+          min_insync: 2
+          groups:
+            events-0: [a3, b2, c1]
+            events-1: [b1, c2, a1]
+        archive:
+          replicas: [a2, {at: d1, role: learner}]
+  steps:
+    - run: render --panel domains --keys ':kill rack-3<Enter>2' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          NO SPARE   2 of 3 services have no spare.  rack-3 failed.
+
+         Shard             Now                       Stopped (RTO)     Leader
+        >ledger-0          no spare                  no                a1
+         ledger-1          no spare                  no                a2
+         ledger-2          no spare                  no                a1
+         events-0          no spare                  for 9 s           a3
+         events-1          no spare                  for 9 s           c2
+         archive           running                   no                a2
+         ─ ledger-0 ──────────────────────────────── lines 1 to 10 of 14: press Enter ─
+          Service   Quorum         Now       Data  RPO  RTO
+          ledger-0  2 up, needs 2  no spare  safe  0    0
+          a1  up     leader, in rack-1
+          b1  DEAD   replica, in rack-3, which failed
+          c1  up     replica, in rack-4
+          why:  2 of 3 replicas are up
+                losing one more can cause an outage
+
+          Next failures that would hurt, worst first
+            region eu-west: data offline
+         ─ start › kill rack-3 ────────────────────────────────────────────────────────
+         ↑↓ choose   R heal rack-3   f filter   u undo   > sort   ? help   q quit
+    - run: render --panel domains --keys ':kill rack-3<Enter>2G3' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          NO SPARE   2 of 3 services have no spare.  rack-3 failed.
+
+         ─ Problems ───────────────────────────────────────────────────────────────────
+        > pauses:   events: 9 s
+          assumes:  events keeps a majority of controllers
+
+          Service  Quorum        Now      Data  RPO  RTO
+          archive  primary only  running  safe  0    0
+          a2  up   leader, in rack-1
+          d1  up   learner, in rack-5
+
+          Next failures that would hurt, worst first
+            node a2: down, may lose writes
+            shared domain feed-9: down, may lose writes
+
+
+
+
+
+
+         ─ start › kill rack-3 ────────────────────────────────────────────────────────
+         ↑↓ choose   Esc back   u undo   w worst failures   ? help   q quit
+    - run: render --panel domains --keys ':kill rack-3<Enter>:kill c1<Enter>u4' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          NO SPARE   2 of 3 services have no spare.  rack-3 failed.
+
+         Step                        ledger               events               1 more
+         0   start                   running              running
+        >1   kill rack-3  here       no spare             no spare
+         2   kill c1                  DOWN  in 1 of 3      READ-ONLY
+         ─ Details ────────────────────────────────────────────────────────────────────
+          Step 1, kill rack-3: 2 of 3 services have no spare.
+          Service               Quorum              Now       Data
+          ledger, 3 shards      2 up, needs 2       no spare  safe
+          events, 2 partitions  2 in sync, needs 2  no spare  safe
+          archive               primary only        running   safe
+
+          Recovery     right after the step, 4 of 6 shards accepted writes
+          events       ━━━━━━━━  9 s            detect 9 s
+
+
+
+
+
+         ─ start › kill rack-3   ] redo kill c1 ───────────────────────────────────────
+         ↑↓ choose   Enter go there   u undo   ] redo   = compare   ? help   q quit
+    - run: render --panel domains --keys ':kill rack-3<Enter>fat-risk<Enter>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          NO SPARE   2 of 3 services have no spare.  rack-3 failed.
+
+         Shard             Now                       Stopped (RTO)     Leader
+        >ledger-0          no spare                  no                a1
+         ledger-1          no spare                  no                a2
+         ledger-2          no spare                  no                a1
+         events-0          no spare                  for 9 s           a3
+         events-1          no spare                  for 9 s           c2
+
+         filtered: 5 of 6 (at-risk)
+         ─ ledger-0 ───────────────────────────────── lines 1 to 9 of 14: press Enter ─
+          Service   Quorum         Now       Data  RPO  RTO
+          ledger-0  2 up, needs 2  no spare  safe  0    0
+          a1  up     leader, in rack-1
+          b1  DEAD   replica, in rack-3, which failed
+          c1  up     replica, in rack-4
+          why:  2 of 3 replicas are up
+                losing one more can cause an outage
+
+
+         ─ start › kill rack-3 ────────────────────────────────────────────────────────
+         ↑↓ choose   R heal rack-3   f filter   u undo   > sort   ? help   q quit
+    - run: render --panel domains --keys '/west-b<Enter><Space>/west-c<Enter><Space>' input.yaml
+      exit: 0
+      stdout: |2
+         Payments (simulation)                         Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP
+
+         ╭─ eu-west ─────────────────────────────────╮ ╭─ us-east › us-east-a ────────╮
+         │ ╭─ eu-west-a ──────╮ *b                   │ │ d1                           │
+         │ │ rack-1!          │   b1  b2             │ │                              │
+         │ │   a1  a2!        │                      │ │                              │
+         │ │ rack-2           │                      │ │                              │
+         │ │   a3             │                      │ │                              │
+         │ ╰─── would stop 2 ─╯                      │ │                              │
+         │ *c                                        │ │                              │
+         │   c1  c2                                  │ │                              │
+         ╰───────────────── would take data offline ─╯ ╰────────────────── no outage ─╯
+         !        weak spot: its failure alone already does damage
+         Shared   feed-9 (power)  rack-1, rack-3  would stop 5 shards     1 more
+
+         Service  Now      If these 2 fail
+         ledger   running  down in 2 of 3 shards
+         events   running  read-only
+         archive  running  running
+         If these 2 are shut down instead: 2 services would stop
+         ─ Nothing real is touched. ───────────────────────────────────────────────────
+         ←↑↓→ choose   K kill the 2 marked   D shut it down   w worst   ? help   q quit
+
+- name: screen-requirements
+  fixture: screen-requirements
+  steps:
+    # the rules of check, before anything is done to the file
+    - run: render --keys '' --ascii --size 80x20 input.yaml
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   1 requirement is missed.
+         +->z1<-------------------+ +- z2 ------------------+ +- z3 ------------------+
+         | k1!                    | | k2                    | | k3                    |
+         | k4                     | |                       | |                       |
+         +- would stop 1 service -+ +----------- no outage -+ +----------- no outage -+
+         Service  Now      If z1 fails
+         db       running  lost 30 s, pauses 40 s
+         kv       running  down, may lose writes
+         If z1 is shut down instead: kv would stop
+
+
+
+
+
+
+
+
+         - Nothing real is touched. ---------------------------------------------------
+         arrows choose   K kill z1   S fix   D shut it down   w worst   ? help   q quit
+    - run: render --ascii --size 80x20 --panel groups input.yaml kill z3
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   Both services keep running.  z3 failed.
+         Shard             Now                       Stopped (RTO)     Leader
+        >db                degraded                  no                k1
+         kv                running                   no                k1
+         - db -------------------------------------------------------------------------
+          Service  Quorum       Now       Data  RPO  RTO
+          db       primary + 1  degraded  safe  0    0
+          k1  up     leader, in z1
+          k2  up     standby, in z2
+          k3  DEAD   standby, in z3, which failed
+          why:  2 of 3 replicas are up
+
+          Next failures that would hurt, worst first
+            node k1: lost 30 s, pauses 40 s
+
+
+
+         - start > kill z3 ------------------------------------------------------------
+         arrows choose   R heal z3   f filter   u undo   > sort   ? help   q quit
+    - run: render --ascii --size 80x12 --keys K input.yaml
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          OUTAGE   kv stops, db loses writes.  z1 failed.
+          >z1<                DEAD  +- z2 ------------------+ +- z3 ------------------+
+           k1                       | k2!                   | | k3                    |
+           k4                       |                       | |                       |
+                                    +------- data offline? -+ +----------- no outage -+
+
+
+
+
+         z1 killed: 1 service stops, 1 loses writes, 1 may lose writes, 1 pauses 40 s
+         arrows choose   K heal z1   u undo   S fix   w worst failures   ? help   q quit
+    - run: render --ascii --size 80x14 --panel services input.yaml
+      exit: 0
+      stdout: |2
+         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   1 requirement is missed.
+          Services   What is the worst if one fails?
+         Service  node        AZ
+        >db       loses 30 s  loses 30 s
+         kv       pauses 2 s  x DOWN
+
+         - db -------------------------------------------------------------------------
+         It has no requirements.
+         risk:  if k1 fails: loses 30 s, pauses 40 s
+                if z1 fails: loses 30 s, pauses 40 s
+
+         - Nothing real is touched. ---------------------------------------------------
+         arrows choose   Enter details   S fix   ? help   Esc back
+    # what comments or settings suppress is not shown either
+    - run: render --keys '' --ascii --size 80x12 accepted/by-comment.yaml
+      exit: 0
+      stdout: |2
+         accepted/by-comment.yaml (simulation)         Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   All requirements are met.
+         +->z1<-------------------+ +- z2 ------------------+ +- z3 ------------------+
+         | k1!                    | | k2                    | | k3                    |
+         | k4                     | |                       | |                       |
+         +- would stop 1 service -+ +----------- no outage -+ +----------- no outage -+
+
+
+
+
+         - Nothing real is touched. ---------------------------------------------------
+         arrows choose   K kill z1   D shut it down   w worst failures   ? help   q quit
+    - run: render --keys '' --ascii --size 80x12 accepted/by-settings.yaml
+      exit: 0
+      stdout: |2
+         accepted/by-settings.yaml (simulation)        Replicas  Map  Shards  Timeline
+          ALL SERVICES UP   All requirements are met.
+         +->z1<-------------------+ +- z2 ------------------+ +- z3 ------------------+
+         | k1!                    | | k2                    | | k3                    |
+         | k4                     | |                       | |                       |
+         +- would stop 1 service -+ +----------- no outage -+ +----------- no outage -+
+
+
+
+
+         - Nothing real is touched. ---------------------------------------------------
+         arrows choose   K kill z1   D shut it down   w worst failures   ? help   q quit
+
+- name: screen-sql
+  steps:
+    - run: render --panel domains --size 80x24 --keys ':sql SELECT * FROM grps<Enter>' ../../../topologies/two-azs.yaml kill AZ-1
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          OUTAGE   2 of 3 services stop, sessions loses writes.  AZ-1 failed.
+
+          SQL   SELECT * FROM grps                                               6 rows
+         id  service  name       status   writes  reads  data   rpo  rto  live  leader
+        > 0        0  orders-0   down     no      no     tail   inf  inf     1       0
+          1        0  orders-1   down     no      no     tail   inf  inf     1       3
+          2        0  orders-2   down     no      no     tail   inf  inf     1       6
+          3        0  orders-3   down     no      no     tail   inf  inf     1       9
+          4        1  catalogue  down     no      no     safe     0  inf     2      12
+          5        2  sessions   at-risk  yes     yes    stale    1   30     1      17
+
+         ─ 0 ──────────────────────────────────────────────────────────────────────────
+         why: only 1 of the 2 replicas needed to read or write is available; recent
+           writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+
+
+
+
+
+
+         ─ start › kill AZ-1 ──────────────────────────────────────────────────────────
+         ←↑↓→ choose   ? help   Esc back
+    - run: render --panel domains --size 80x24 --keys ':sql SELECT * FROM grps<Enter>jj<Right><Right>' ../../../topologies/two-azs.yaml kill AZ-1
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          OUTAGE   2 of 3 services stop, sessions loses writes.  AZ-1 failed.
+
+          SQL   SELECT * FROM grps                          6 rows, from column 3 of 17
+         name       status   writes  reads  data   rpo  rto  live  leader  fallback  s…
+         orders-0   down     no      no     tail   inf  inf     1       0         0   0
+         orders-1   down     no      no     tail   inf  inf     1       3         0   0
+        >orders-2   down     no      no     tail   inf  inf     1       6         0   0
+         orders-3   down     no      no     tail   inf  inf     1       9         0   0
+         catalogue  down     no      no     safe     0  inf     2      12         0   0
+         sessions   at-risk  yes     yes    stale    1   30     1      17         0   0
+
+         ─ orders-2 ───────────────────────────────────────────────────────────────────
+         why: only 1 of the 2 replicas needed to read or write is available; recent
+           writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+
+
+
+
+
+
+         ─ start › kill AZ-1 ──────────────────────────────────────────────────────────
+         ←↑↓→ choose   ? help   Esc back
+    - run: render --panel domains --size 40x12 --keys ':sql SELECT name, why FROM grps<Enter>G' ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks…
+          ALL SERVICES UP   All requirements a…
+          SQL                            6 rows
+         name       why
+         orders-0   all 3 replicas are up
+         orders-1   all 3 replicas are up
+         orders-2   all 3 replicas are up
+         orders-3   all 3 replicas are up
+         catalogue  all 4 replicas are up
+        >sessions   both replicas are up
+         ─ Nothing real is touched. ───────────
+         ? help   Esc back
+    - run: render --panel domains --size 140x30 --keys ':sql SELECT * FROM replicas<Enter><PgDn>' ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each (simulation)                                                  Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+          SQL   SELECT * FROM replicas                                                                                                      18 rows
+         id  grp  service  n  domain  role     acting   live  present  leader  az     datacenter          rack                      node
+          0    0        0  1       4  voter    voter       1        1       1  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK1  /AZ-1/DATACENT…
+          1    0        0  2       7  voter    voter       1        1       0  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK2  /AZ-1/DATACENT…
+          2    0        0  3      13  voter    voter       1        1       0  /AZ-2  /AZ-2/DATACENTER-2  /AZ-2/DATACENTER-2/RACK1  /AZ-2/DATACENT…
+          3    1        0  1       4  voter    voter       1        1       1  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK1  /AZ-1/DATACENT…
+          4    1        0  2       7  voter    voter       1        1       0  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK2  /AZ-1/DATACENT…
+          5    1        0  3      13  voter    voter       1        1       0  /AZ-2  /AZ-2/DATACENTER-2  /AZ-2/DATACENTER-2/RACK1  /AZ-2/DATACENT…
+          6    2        0  1       4  voter    voter       1        1       1  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK1  /AZ-1/DATACENT…
+          7    2        0  2       7  voter    voter       1        1       0  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK2  /AZ-1/DATACENT…
+          8    2        0  3      13  voter    voter       1        1       0  /AZ-2  /AZ-2/DATACENTER-2  /AZ-2/DATACENTER-2/RACK1  /AZ-2/DATACENT…
+          9    3        0  1       4  voter    voter       1        1       1  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK1  /AZ-1/DATACENT…
+         10    3        0  2       7  voter    voter       1        1       0  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK2  /AZ-1/DATACENT…
+         11    3        0  3      13  voter    voter       1        1       0  /AZ-2  /AZ-2/DATACENTER-2  /AZ-2/DATACENTER-2/RACK1  /AZ-2/DATACENT…
+         12    4        1  1       5  voter    voter       1        1       1  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK1  /AZ-1/DATACENT…
+        >13    4        1  2       8  voter    voter       1        1       0  /AZ-1  /AZ-1/DATACENTER-1  /AZ-1/DATACENTER-1/RACK2  /AZ-1/DATACENT…
+         14 of 18, 4 more below
+
+
+
+
+
+
+
+         ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────────────────────────────────────────────────────────────────
+         ←↑↓→ choose   ? help   Esc back
+    - run: render --panel domains --size 80x24 --keys ':sql SELECT 1 WHERE 0<Enter>' ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+          SQL   SELECT 1 WHERE 0                                                no rows
+
+         The answer has no rows.
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
+         ←↑↓→ choose   ? help   Esc back
+    - run: render --panel domains --size 80x24 --keys ':sql SELECT nam FROM grps<Enter>' ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ┏━ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━┓ ╭─ AZ-2 › DATACENTER-2 ──────────────╮
+         ┃ ╭─ RACK1 ─────────────────────────╮ ┃ │ ╭─ RACK1 ────────────────────────╮ │
+         ┃ │ a1                              │ ┃ │ │ b1                             │ │
+         ┃ │ a2                              │ ┃ │ │ b2                             │ │
+         ┃ ╰───────────────────── no outage ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┃ ╭─ RACK2 ─────────────────────────╮ ┃ │ ╭─ RACK2 ────────────────────────╮ │
+         ┃ │ a3                              │ ┃ │ │ b3                             │ │
+         ┃ │ a4!                             │ ┃ │ │ b4                             │ │
+         ┃ ╰───────────── would lose writes ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┗━━━━━━━━━━━━━━━ would stop 5 shards ━┛ ╰─────────────── would stop 1 shard ─╯
+         !        weak spot: its failure alone already does damage
+
+         Service    Now      If AZ-1 fails
+         orders     running  down, may lose writes
+         catalogue  running  down
+         sessions   running  lost 1 s, pauses 30 s
+         If AZ-1 is shut down instead: 2 services would stop
+
+         sql: no such column: nam
+         ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
+    - run: render --panel domains --size 80x24 --keys ':sql DELETE FROM grps<Enter>' ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ┏━ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━┓ ╭─ AZ-2 › DATACENTER-2 ──────────────╮
+         ┃ ╭─ RACK1 ─────────────────────────╮ ┃ │ ╭─ RACK1 ────────────────────────╮ │
+         ┃ │ a1                              │ ┃ │ │ b1                             │ │
+         ┃ │ a2                              │ ┃ │ │ b2                             │ │
+         ┃ ╰───────────────────── no outage ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┃ ╭─ RACK2 ─────────────────────────╮ ┃ │ ╭─ RACK2 ────────────────────────╮ │
+         ┃ │ a3                              │ ┃ │ │ b3                             │ │
+         ┃ │ a4!                             │ ┃ │ │ b4                             │ │
+         ┃ ╰───────────── would lose writes ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┗━━━━━━━━━━━━━━━ would stop 5 shards ━┛ ╰─────────────── would stop 1 shard ─╯
+         !        weak spot: its failure alone already does damage
+
+         Service    Now      If AZ-1 fails
+         orders     running  down, may lose writes
+         catalogue  running  down
+         sessions   running  lost 1 s, pauses 30 s
+         If AZ-1 is shut down instead: 2 services would stop
+
+         sql: table grps may not be modified
+         ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
+    - run: render --panel domains --size 80x24 --keys ':sql SELECT char(27,8238,65)<Enter>' ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+          SQL   SELECT char(27,8238,65)                                           1 row
+         char(27,8238,65)
+        >\x1b<U+202E>A
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+         ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
+         ←↑↓→ choose   ? help   Esc back
+    - run: render --panel domains --size 80x24 --keys ":sql SELECT printf('%.2147483647c', 1)<Enter>" ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ┏━ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━┓ ╭─ AZ-2 › DATACENTER-2 ──────────────╮
+         ┃ ╭─ RACK1 ─────────────────────────╮ ┃ │ ╭─ RACK1 ────────────────────────╮ │
+         ┃ │ a1                              │ ┃ │ │ b1                             │ │
+         ┃ │ a2                              │ ┃ │ │ b2                             │ │
+         ┃ ╰───────────────────── no outage ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┃ ╭─ RACK2 ─────────────────────────╮ ┃ │ ╭─ RACK2 ────────────────────────╮ │
+         ┃ │ a3                              │ ┃ │ │ b3                             │ │
+         ┃ │ a4!                             │ ┃ │ │ b4                             │ │
+         ┃ ╰───────────── would lose writes ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┗━━━━━━━━━━━━━━━ would stop 5 shards ━┛ ╰─────────────── would stop 1 shard ─╯
+         !        weak spot: its failure alone already does damage
+
+         Service    Now      If AZ-1 fails
+         orders     running  down, may lose writes
+         catalogue  running  down
+         sessions   running  lost 1 s, pauses 30 s
+         If AZ-1 is shut down instead: 2 services would stop
+
+         sql: a value in it becomes too long
+         ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
+    - run: render --panel domains --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
+      exit: 0
+      stdout: |2
+         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+
+          ALL SERVICES UP   All requirements are met.
+
+         ┏━ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━┓ ╭─ AZ-2 › DATACENTER-2 ──────────────╮
+         ┃ ╭─ RACK1 ─────────────────────────╮ ┃ │ ╭─ RACK1 ────────────────────────╮ │
+         ┃ │ a1                              │ ┃ │ │ b1                             │ │
+         ┃ │ a2                              │ ┃ │ │ b2                             │ │
+         ┃ ╰───────────────────── no outage ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┃ ╭─ RACK2 ─────────────────────────╮ ┃ │ ╭─ RACK2 ────────────────────────╮ │
+         ┃ │ a3                              │ ┃ │ │ b3                             │ │
+         ┃ │ a4!                             │ ┃ │ │ b4                             │ │
+         ┃ ╰───────────── would lose writes ─╯ ┃ │ ╰──────────────────── no outage ─╯ │
+         ┗━━━━━━━━━━━━━━━ would stop 5 shards ━┛ ╰─────────────── would stop 1 shard ─╯
+         !        weak spot: its failure alone already does damage
+
+         Service    Now      If AZ-1 fails
+         orders     running  down, may lose writes
+         catalogue  running  down
+         sessions   running  lost 1 s, pauses 30 s
+         If AZ-1 is shut down instead: 2 services would stop
+
+         sql: there is no query
+         ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
+
+- name: slow-screen
+  steps:
+    - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms disk --size 110x34
+      exit: 0
+      stdout: |2
+         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+
+          SLOW   3 of 4 services are slower.
+
+         ┏━ a ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ b ─────────────────────────────╮ ╭─ c ─────────────────────────────╮
+         ┃ n1! SLOW                         ┃ │ n3!                             │ │ n5                              │
+         ┃ n2                               ┃ │ n4                              │ │ n6                              │
+         ┗━━━━━━━━━━━━━━━ would pause 40 s ━┛ ╰────────────── would pause 40 s ─╯ ╰───────────────────── no outage ─╯
+
+         !        weak spot: its failure alone already does damage
+         Shared   switch  n2, n4  would stop 2 shards     net  a  would pause 40 s
+
+         Service  Now            If a fails
+         db       200 ms slower  no spare, pauses 2 s
+         app      200 ms slower  no spare, pauses 6 s
+         log      running        no spare, pauses 9 s
+         pg       200 ms slower  pauses 40 s
+         If a is shut down instead: no outage
+
+         ─ Problems ─────────────────────────────────────────────────────────────────────────────────────────────────
+         why:      db: n1 is slow, and leads
+                   db: no failover starts while n1 answers within 1 s
+                   app: db is slower
+                   pg: writes wait for n1
+                   pg: no failover starts while n1 answers within 30 s
+         way out:  db: move the leadership away: etcdctl move-leader MEMBER-ID
+                   pg: shut down n1, if 'can' says yes
+
+
+
+
+
+         ─ start › slow n1 200ms disk ───────────────────────────────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill a   u undo   D shut it down   w worst failures   Z slow it down   ? help   q quit
+    - run: render ../slow-text/input.yaml heal then slow n1 200ms --size 110x34 --keys 2
+      exit: 0
+      stdout: |2
+         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+
+          SLOW   All 4 services are slower.
+
+         Shard             Now                       Replicas     Data (RPO)         Stopped (RTO)     Leader
+        >db                running                   3 of 3 up    safe               no                n1
+         app               running                   2 of 2 up    -                  no                needs none
+         log/p0            running                   3 of 3 up    safe               no                n1
+         log/p1            running                   3 of 3 up    safe               no                n3
+         log/p2            running                   3 of 3 up    safe               no                n6
+         pg                running                   3 of 3 up    safe               no                n3
+         ─ db ───────────────────────────────────────────────────────────────────────────────────────────────────────
+          Service  Quorum         Now            Data  RPO  RTO
+          db       3 up, needs 2  400 ms slower  safe  0    0
+          n1  up   leader, in a
+          n3  up   replica, in b
+          n5  up   replica, in c
+          why:      n1 is slow, and leads
+                    no failover starts while n1 answers within 1 s
+          way out:  move the leadership away: etcdctl move-leader MEMBER-ID
+
+          Next failures that would hurt: none, it survives any single one
+          write latency 402 ms › 2 ms if node n1 fails
+          write latency 402 ms › 2 ms if shared domain net fails
+          needed by  app
+
+
+
+
+
+
+
+         ─ start › slow n1 200ms ────────────────────────────────────────────────────────────────────────────────────
+         ↑↓ choose   f filter   u undo   > sort   ? help   q quit
+    - run: render --keys '' ../slow-text/input.yaml heal then slow n1 n3 2s --size 80x24
+      exit: 0
+      stdout: |2
+         A slow machine (simulation)                   Replicas  Map  Shards  Timeline
+
+          SLOW   All 4 services are slower.
+
+         ┏━ a ━━━━━━━━━━━━━━━━━━━━┓ ╭─ b ───────────────────╮ ╭─ c ───────────────────╮
+         ┃ n1! SLOW               ┃ │ n3! SLOW              │ │ n5                    │
+         ┃ n2                     ┃ │ n4                    │ │ n6                    │
+         ┗━━━━━ would pause 40 s ━┛ ╰──── would pause 40 s ─╯ ╰─────────── no outage ─╯
+         !        weak spot: its failure alone already does damage
+         Shared   switch  n2, n4  would stop 2 shards     1 more
+
+         Service  Now                              If a fails
+         db       4 s slower                       no change
+         app      4 s slower                       no change
+         log      6 s slower in 2 of 3 partitions  4 s slower in 2 of 3 partitions
+         pg       6 s slower                       pauses 40 s
+         If a is shut down instead: no outage
+
+
+
+
+
+         ─ start › slow n1 n3 2s ──────────────────────────────────────────────────────
+         ←↑↓→ choose   K kill a   u undo   D shut it down   w worst   ? help   q quit
+    - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms --size 44x36
+      exit: 0
+      stdout: |2
+         A slow machine (simulation)
+         Replicas   Map   Shards │ Timeline
+
+          SLOW   All 4 services are slower.
+
+         What would happen if a domain fails
+         ┏━ a SLOW ━━━━━━━━━━━━ would pause 40 s ━┓
+         ┃ n1! n2                                 ┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
+         ╭─ b ───────────────── would pause 40 s ─╮
+         │ n3! n4                                 │
+         ╰────────────────────────────────────────╯
+         ╭─ c ──────────────────────── no outage ─╮
+         │ n5  n6                                 │
+         ╰────────────────────────────────────────╯
+         Shared   switch  would stop 2 shards
+                  net  would pause 40 s  a
+         !  weak spot: it alone does damage
+
+         ─ Problems ──────────────── 9 more lines ─
+         why:      db: n1 is slow, and leads
+                   db: no failover starts while n1
+                   answers within 1 s
+                   app: db is slower
+         ↓ problems
+
+         If a fails
+         pg   pauses 40 s
+         db   no spare, pauses 2 s
+         app  no spare, pauses 6 s
+         log  no spare, pauses 9 s
+         If a is shut down instead:
+         no outage
+
+         ─ start › slow n1 200ms ──────────────────
+         K kill a   u undo   D shut it down   ? help
+    - run: render ../slow-text/input.yaml heal --size 110x34 --keys Z
+      exit: 0
+      stdout: |2
+         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+
+          SLOW   All 4 services are slower.
+
+         ┏━ a SLOW ━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ b ─────────────────────────────╮ ╭─ c ─────────────────────────────╮
+         ┃ n1!                              ┃ │ n3!                             │ │ n5                              │
+         ┃ n2                               ┃ │ n4                              │ │ n6                              │
+         ┗━━━━━━━━━━━━━━━ would pause 40 s ━┛ ╰────────────── would pause 40 s ─╯ ╰───────────────────── no outage ─╯
+
+         !        weak spot: its failure alone already does damage
+         Shared   switch  n2, n4  would stop 2 shards     net  a  would pause 40 s
+
+         Service  Now            If a fails
+         db       400 ms slower  no spare, pauses 2 s
+         app      400 ms slower  no spare, pauses 6 s
+         log      400 ms slower  no spare, pauses 9 s
+         pg       200 ms slower  pauses 40 s
+         If a is shut down instead: no outage
+
+         ─ Problems ─────────────────────────────────────────────────────────────────────────────────────────────────
+         why:      db: n1 is slow, and leads
+                   db: no failover starts while n1 answers within 1 s
+                   app: db is slower
+                   log: writes wait for n1
+                   log: no failover starts while n1 answers within 9 s
+                   pg: writes wait for n1
+                   pg: no failover starts while n1 answers within 30 s
+         way out:  db: move the leadership away: etcdctl move-leader MEMBER-ID
+                   log: shut down a, if 'can' says yes
+                   pg: shut down a, if 'can' says yes
+         assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
+
+         slow a 200ms
+         ←↑↓→ choose   K kill a   u undo   D shut it down   w worst failures   Z slow it down   ? help   q quit
+    - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 80x24
+      exit: 0
+      stdout: |2
+         A slow machine (simulation)                   Replicas  Map  Shards  Timeline
+
+          PAUSE   pg pauses.  n1 failed.
+
+         ┏━ a ━━━━━━━━━━━━━━━━━━━━┓ ╭─ b ───────────────────╮ ╭─ c ───────────────────╮
+         ┃ n1 DEAD                ┃ │ n3!                   │ │ n5!                   │
+         ┃ n2                     ┃ │ n4                    │ │ n6                    │
+         ┗━━━━━━━━━━━━ no outage ━┛ ╰─ would stop 3 shards ─╯ ╰─ would stop 3 shards ─╯
+         !        weak spot: its failure alone already does damage
+         Shared   switch  n2, n4  would stop 2 shards     1 more
+
+         Service  Now                            If a fails too
+         db       no spare                       no spare
+         app      running                        no spare, pauses 6 s
+         log      no spare in 1 of 3 partitions  no spare, pauses 9 s
+         pg       degraded                       degraded
+         If a is shut down instead: no outage
+
+
+
+
+
+         ─ start › slow n1 200ms › kill n1 ────────────────────────────────────────────
+         ←↑↓→ choose   K kill a   u undo   D shut it down   w worst   ? help   q quit
+    - run: render ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 110x34 --keys 4
+      exit: 0
+      stdout: |2
+         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+
+          PAUSE   pg pauses.  n1 failed.
+
+         Step                                db                   app                  log                  1 more
+         0   start                           running              running              running
+         1   slow n1 200ms                   400 ms slower        400 ms slower        400 ms slower
+        >2   kill n1  here                   no spare             running, pauses 2 s  no spare in 1 of 3
+         ─ Details ──────────────────────────────────────────────────────────────────────────────────────────────────
+          Step 2, kill n1: pg pauses.
+          Service                 Quorum              Now       Data
+          db                      2 up, needs 2       no spare  safe
+          log, partition p0       2 in sync, needs 2  no spare  safe
+          log, 2 of 3 partitions  3 in sync, needs 2  running   safe
+          pg                      2 in sync, needs 1  degraded  safe
+          app                     2 of 2 up           running   -
+
+          Recovery     right after the step, 2 of 6 shards accepted writes                      , earlier   . later
+          pg           ━━━━━━━━━━━━━━━━━━━━━━━━━━  40 s           1 shard:  detect 30 s, elect 10 s
+          log/p0       ━━━━━                       9 s            1 shard:  detect 9 s
+          db           ━                           2 s            1 shard:  detect 1 s, elect 1 s
+          app          ━                           2 s            1 shard:  wait for db 2 s
+
+
+
+
+
+
+
+
+
+
+         ─ start › slow n1 200ms › kill n1 ──────────────────────────────────────────────────────────────────────────
+         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit

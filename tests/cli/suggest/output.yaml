@@ -1,0 +1,793 @@
+- name: suggest-files
+  fixture: suggest-files
+  steps:
+    - run: suggest cluster.yaml --format yaml
+      exit: 0
+      stdout: |
+        faultline: 1
+        title: where can a suggestion be written?
+        include: groups/topics.yaml
+        levels: [az, broker]
+        topology:
+          a: [b1, b2]
+          b: [b3]
+          c: [b4]
+
+        x-sets:
+          - &both [b1, b4, b3]
+
+        services:
+          orders:
+            system: kafka
+            min_insync: 2
+            spread: {az: 1}
+            groups:
+              orders-0:          # the first leads
+                - b1
+                - "b4"           # beside it
+                - /b/b3
+              orders-1: [b1, b3, b4]
+              orders-(2..4): [b1, b4, b3]
+              orders-5: *both
+          placed:
+            spread: {az: 1}
+            groups:
+              generate: {count: 1, replicas: 3, in: [a, b], method: round-robin}
+          found:
+            spread: {az: 1}
+            groups:
+              from: {file: plan.json, kind: kafka, names: "b{}"}
+      stderr: |
+        faultline: placed: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: 1 shard skipped, 'placed-0': placed by 'generate'; list the shards explicitly, or change the parameters of 'generate'
+        faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
+        faultline: groups/topics.yaml also changes; use --format patch to get all files
+    - run: suggest cluster.yaml --format patch
+      exit: 0
+      stdout: |
+        --- a/cluster.yaml
+        +++ b/cluster.yaml
+        @@ -8,7 +8,7 @@
+           c: [b4]
+         
+         x-sets:
+        -  - &both [b1, b2, b3]
+        +  - &both [b1, b4, b3]
+         
+         services:
+           orders:
+        @@ -18,10 +18,10 @@
+             groups:
+               orders-0:          # the first leads
+                 - b1
+        -        - "b2"           # beside it
+        +        - "b4"           # beside it
+                 - /b/b3
+               orders-1: [b1, b3, b4]
+        -      orders-(2..4): [b1, b2, b3]
+        +      orders-(2..4): [b1, b4, b3]
+               orders-5: *both
+           placed:
+             spread: {az: 1}
+        --- a/groups/topics.yaml
+        +++ b/groups/topics.yaml
+        @@ -4,4 +4,4 @@
+             system: kafka
+             spread: {az: 1}
+             groups:
+        -      events-0: [b2, b1, b4] # in a file of its own
+        +      events-0: [b2, b3, b4] # in a file of its own
+      stderr: |
+        faultline: placed: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: 1 shard skipped, 'placed-0': placed by 'generate'; list the shards explicitly, or change the parameters of 'generate'
+        faultline: 1 shard skipped, 'found-0': imported from an export; move the replicas in the cluster and export again
+    - run: suggest cluster.yaml --format kafka
+      exit: 0
+      stdout: |
+        {"version": 1, "partitions": [
+          {"topic": "events", "partition": 0, "replicas": [2, 3, 4]},
+          {"topic": "orders", "partition": 0, "replicas": [1, 4, 3]},
+          {"topic": "orders", "partition": 2, "replicas": [1, 4, 3]},
+          {"topic": "orders", "partition": 3, "replicas": [1, 4, 3]},
+          {"topic": "orders", "partition": 4, "replicas": [1, 4, 3]},
+          {"topic": "orders", "partition": 5, "replicas": [1, 4, 3]}]}
+      stderr: |
+        faultline: placed: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: found: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: 2 shards skipped, first 'placed-0': not in a Kafka service
+    - run: suggest same-ids.yaml --format kafka
+      exit: 0
+      stdout: |
+        {"version": 1, "partitions": [
+          {"topic": "orders", "partition": 1, "replicas": [2, 4, 5]}]}
+      stderr: |
+        faultline: 1 shard skipped, 'orders-0': on one of two domains whose names end with the same broker id
+    - run: suggest - --format patch
+      stdin: "faultline: 1\r\nlevels: [az, broker]\r\ntopology: {a: [b1, b2], b: [b3], c: [b4]}\r\nservices: {kv: {spread: {az: 1}, replicas: [b1, b2, b3]}} # no end of line"
+      exit: 2
+      stderr: |
+        faultline suggest: can't create a patch for standard input or a pipe; use --format yaml
+    - run: suggest - --format yaml
+      stdin: "faultline: 1\r\nlevels: [az, broker]\r\ntopology: {a: [b1, b2], b: [b3], c: [b4]}\r\nservices: {kv: {spread: {az: 1}, replicas: [b1, b2, b3]}} # no end of line"
+      exit: 0
+      stdout: |-
+        faultline: 1‹0d›
+        levels: [az, broker]‹0d›
+        topology: {a: [b1, b2], b: [b3], c: [b4]}‹0d›
+        services: {kv: {spread: {az: 1}, replicas: [b1, b4, b3]}} # no end of line
+      stderr: |
+        faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
+    - run: suggest question-mark.yaml --format patch
+      exit: 0
+      stdout: |
+        --- a/question-mark.yaml
+        +++ b/question-mark.yaml
+        @@ -7,4 +7,5 @@
+             shards:
+               ? p-(1..3)
+               : [n1, n2, n3]
+        -      "q-(1..2)": [n1, n2, n4]
+        +      "q-1": [n1, n6, n4]
+        +      "q-2": [n1, n5, n4]
+      stderr: |
+        faultline: p: writes take 500 us instead of 100 us (estimated)
+        faultline: 3 shards skipped, first 'p-1': written in a form that can't be edited automatically; edit it by hand
+    # only systems with the interface of Kafka get a plan
+    - run: suggest systems.yaml --format kafka
+      exit: 0
+      stdout: |
+        {"version": 1, "partitions": [
+          {"topic": "panda", "partition": 0, "replicas": [1, 4, 3]},
+          {"topic": "own", "partition": 0, "replicas": [1, 4, 3]}]}
+      stderr: |
+        faultline: panda: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: 2 shards skipped, first 'pool-0': not in a Kafka service
+
+- name: suggest-imported
+  fixture: suggest-imported
+  steps:
+    - run: suggest kafka.yaml
+      exit: 0
+      stdout: |
+        fixable: moving 2 replicas meets all requirements.
+
+          Service     Shard     Move                  Across
+          kafka-min2  orders-0  broker-5 to broker-6  eu-west-3b to eu-west-3c
+          kafka-min2  orders-2  broker-6 to broker-5  eu-west-3c to eu-west-3b
+    - run: suggest kafka.yaml --format kafka
+      exit: 0
+      stdout: |
+        {"version": 1, "partitions": [
+          {"topic": "orders", "partition": 0, "replicas": [2, 6, 1]},
+          {"topic": "orders", "partition": 2, "replicas": [3, 5, 4]}]}
+    - run: suggest kafka.yaml --format patch
+      exit: 0
+      stdout: |
+        --- a/kafka.yaml
+        +++ b/kafka.yaml
+        @@ -16,6 +16,6 @@
+             system: kafka
+             min_insync: 2
+             groups:
+        -      orders-0: [broker-2, broker-5, broker-1]
+        +      orders-0: [broker-2, broker-6, broker-1]
+               orders-1: [broker-1, broker-3, broker-2]
+        -      orders-2: [broker-3, broker-6, broker-4]
+        +      orders-2: [broker-3, broker-5, broker-4]
+    # a broker is gone for good
+    - run: suggest kafka.yaml --after "kill broker-6" --format kafka
+      exit: 0
+      stdout: |
+        {"version": 1, "partitions": [
+          {"topic": "orders", "partition": 0, "replicas": [2, 3, 1]},
+          {"topic": "orders", "partition": 2, "replicas": [3, 5, 4]}]}
+    # and so are too many: none holds the same twice
+    - run: suggest kafka.yaml --after "kill eu-west-3a and kill eu-west-3b"
+      exit: 0
+      stdout: |
+        partly fixable: moving 3 replicas helps, but 1 service needs more.
+
+          Service     Shard     Move                                        Across                    Still misses
+          kafka-min2  orders-0  broker-2 to broker-6, broker-5 to broker-3  eu-west-3b to eu-west-3c, eu-west-3b to eu-west-3c  spread: {az: 1}, survive: az
+          kafka-min2  orders-1  broker-1 to broker-6                        eu-west-3a to eu-west-3c  spread: {az: 1}, survive: az
+
+          risk:  too few replicas are left to copy the data of orders-0
+
+          Service     Misses           Why
+          kafka-min2  spread: {az: 1}  it has 3 replicas, and can use only 1 AZ
+
+          fix:  get 2 more AZs for kafka-min2
+    - run: suggest ranges.yaml
+      exit: 0
+      stdout: |
+        fixable: moving 2 replicas meets all requirements.
+
+          Service  Shard  Move                Across
+          ranges   r41    n2 to n6, n1 to n5  east to north, east to west
+
+          slower:  ranges  writes take 80 ms instead of 1.5 ms (estimated)
+    - run: suggest ranges.yaml --format yaml
+      exit: 0
+      stdout: |
+        # what is written in the export can't be edited here
+        faultline: 1
+        levels: [region, az, node]
+        topology: {from: {file: ranges.csv}}
+        services:
+          ranges:
+            system: cockroachdb
+            spread: {region: 1}
+            groups: {from: {file: ranges.csv}}
+      stderr: |
+        faultline: ranges: writes take 80 ms instead of 1.5 ms (estimated)
+        faultline: 1 shard skipped, 'r41': imported from an export; move the replicas in the cluster and export again
+
+- name: suggest-notes
+  files:
+    busy.yaml: |
+      faultline: 1
+      levels: [node]
+      topology: [b1, b2, b3]
+      services:
+        k: {system: kafka, survive: [node], shards: {t-(0..1): [b1, b2, b3], t-(2..3): [b2,b3,b1], t-(4..5): [b3,b1,b2]}}
+    lost.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {r1: [n1], r2: [n2], r3: [n3], r4: [n4], r5: [n5], r6: [n6]}
+      services:
+        db: {system: etcd, survive: [rack], replicas: [n1, n2, n3]}
+    near.yaml: |
+      faultline: 1
+      levels: [az, node]
+      topology: {a: [a1, a2, d1], b: [b1, d2], c: [c1]}
+      services:
+        db: {system: load-balancer, replicas: [d1, d2]}
+        app: {system: raft, survive: [az], needs: {db: {in: az}}, replicas: [a1, a2, b1]}
+    needs.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
+      services:
+        db: {system: etcd, replicas: [n1, n2, n3]}
+        app: {system: load-balancer, needs: [db], survive: [rack], replicas: [n1, n3]}
+  steps:
+    # formats that have only the moves say the rest in notes
+    - run: suggest near.yaml -f patch
+      exit: 0
+      stdout: |
+        --- a/near.yaml
+        +++ b/near.yaml
+        @@ -3,4 +3,4 @@
+         topology: {a: [a1, a2, d1], b: [b1, d2], c: [c1]}
+         services:
+           db: {system: load-balancer, replicas: [d1, d2]}
+        -  app: {system: raft, survive: [az], needs: {db: {in: az}}, replicas: [a1, a2, b1]}
+        +  app: {system: raft, survive: [az], needs: {db: {in: az}}, replicas: [a1, c1, b1]}
+      stderr: |
+        faultline: 'app' stops if az a fails, even after the moves; see --format text
+        faultline: app: writes take 1.5 ms instead of 1 ms (estimated)
+    - run: suggest near.yaml -f csv
+      exit: 0
+      stdout: |
+        service,group,from,to
+        app,app,/a/a2,/c/c1
+      stderr: |
+        faultline: 'app' stops if az a fails, even after the moves; see --format text
+        faultline: app: writes take 1.5 ms instead of 1 ms (estimated)
+    - run: suggest needs.yaml -s app -f patch
+      exit: 0
+      stderr: |
+        faultline: 'app' stops if r1 fails, even after the moves; see --format text
+    - run: suggest needs.yaml -s app -f yaml
+      exit: 0
+      stdout: |
+        faultline: 1
+        levels: [rack, node]
+        topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
+        services:
+          db: {system: etcd, replicas: [n1, n2, n3]}
+          app: {system: load-balancer, needs: [db], survive: [rack], replicas: [n1, n3]}
+      stderr: |
+        faultline: 'app' stops if r1 fails, even after the moves; see --format text
+    - run: suggest busy.yaml --leaders --load 80% -f kafka
+      exit: 0
+      stdout: |
+        {"version": 1, "partitions": [
+          {"topic": "t", "partition": 0, "replicas": [1, 3, 2]},
+          {"topic": "t", "partition": 2, "replicas": [2, 1, 3]},
+          {"topic": "t", "partition": 4, "replicas": [3, 2, 1]}]}
+      stderr: |
+        faultline: b2 would still run at 120% of capacity or more
+    - run: suggest busy.yaml --leaders --load 80% -f json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "busy.yaml", "moves": [
+          {"service": "k", "group": "t-0", "from": "/b2", "to": "/b3"},
+          {"service": "k", "group": "t-0", "from": "/b3", "to": "/b2"},
+          {"service": "k", "group": "t-2", "from": "/b3", "to": "/b1"},
+          {"service": "k", "group": "t-2", "from": "/b1", "to": "/b3"},
+          {"service": "k", "group": "t-4", "from": "/b1", "to": "/b2"},
+          {"service": "k", "group": "t-4", "from": "/b2", "to": "/b1"}], "groups": [
+          {"service": "k", "name": "t-0", "moves": 2, "fewest": true, "order": ["/b1", "/b3", "/b2"]},
+          {"service": "k", "name": "t-2", "moves": 2, "fewest": true, "order": ["/b2", "/b1", "/b3"]},
+          {"service": "k", "name": "t-4", "moves": 2, "fewest": true, "order": ["/b3", "/b2", "/b1"]}], "impossible": [], "warnings": ["b2 would still run at 120% of capacity or more"]}
+    - run: suggest ../suggest-leaders-limits/no-survive.yaml --leaders --load 60% -f patch
+      exit: 0
+      stderr: |
+        faultline: not checked: the load, because 'survive' requires no failure for it
+    # no copy is left
+    - run: suggest lost.yaml --after 'kill n1 n2 n3'
+      exit: 0
+      stdout: |
+        fixable: moving 3 replicas meets all requirements.
+
+          Service  Move                          Across
+          db       n1 to n4, n2 to n5, n3 to n6  r1 to r4, r2 to r5, r3 to r6
+
+          risk:  too few replicas are left to copy the data of db
+    - run: suggest lost.yaml --after 'kill n1 n2 n3' -f csv
+      exit: 0
+      stdout: |
+        service,group,from,to
+        db,db,/r1/n1,/r4/n4
+        db,db,/r2/n2,/r5/n5
+        db,db,/r3/n3,/r6/n6
+      stderr: |
+        faultline: too few replicas are left to copy the data of db
+    - run: suggest lost.yaml --after 'kill n1 n2 n3' -f json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "lost.yaml", "moves": [
+          {"service": "db", "group": "db", "from": "/r1/n1", "to": "/r4/n4"},
+          {"service": "db", "group": "db", "from": "/r2/n2", "to": "/r5/n5"},
+          {"service": "db", "group": "db", "from": "/r3/n3", "to": "/r6/n6"}], "groups": [
+          {"service": "db", "name": "db", "moves": 3, "fewest": true}], "impossible": [], "warnings": ["too few replicas are left to copy the data of db"]}
+    # a drained replica still has the data
+    - run: suggest lost.yaml --after 'drain n3 then kill n1 n2'
+      exit: 0
+      stdout: |
+        fixable: moving 2 replicas meets all requirements once n3 is back.
+
+          Service  Move                Across
+          db       n1 to n4, n2 to n5  r1 to r4, r2 to r5
+
+- name: suggest-text
+  fixture: suggest-text
+  steps:
+    - run: suggest cluster.yaml
+      exit: 0
+      stdout: |
+        fixable: moving 5 replicas meets all requirements.
+
+          Service  Shard     Move                Across
+          orders   orders-1  a3 to b4            a to b
+          orders   orders-2  b2 to c2, b3 to a3  b to c, b to a
+          orders   orders-3  a2 to b2            a to b
+          kv       kv-0      a2 to c3            a to c
+
+          slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
+                    kv      writes take 1.5 ms instead of 1 ms (estimated)
+          assumes:  Raft for orders and kv, since no 'system' is set
+    - run: suggest cluster.yaml --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "cluster.yaml", "moves": [
+          {"service": "orders", "group": "orders-1", "from": "/a/rb/a3", "to": "/b/rd/b4"},
+          {"service": "orders", "group": "orders-2", "from": "/b/rc/b2", "to": "/c/re/c2"},
+          {"service": "orders", "group": "orders-2", "from": "/b/rd/b3", "to": "/a/rb/a3"},
+          {"service": "orders", "group": "orders-3", "from": "/a/ra/a2", "to": "/b/rc/b2"},
+          {"service": "kv", "group": "kv-0", "from": "/a/ra/a2", "to": "/c/rf/c3"}], "groups": [
+          {"service": "orders", "name": "orders-1", "moves": 1, "fewest": true},
+          {"service": "orders", "name": "orders-2", "moves": 2, "fewest": true},
+          {"service": "orders", "name": "orders-3", "moves": 1, "fewest": true},
+          {"service": "kv", "name": "kv-0", "moves": 1, "fewest": true}], "impossible": [], "write_latency": [
+          {"service": "orders", "median_ms": {"old": 1, "new": 1.5}, "worst_ms": {"old": 1.5, "new": 1.5}},
+          {"service": "kv", "median_ms": {"old": 1, "new": 1.5}, "worst_ms": {"old": 1, "new": 1.5}}]}
+    - run: suggest cluster.yaml --service kv
+      exit: 0
+      stdout: |
+        fixable: moving 1 replica meets all requirements.
+
+          Service  Move      Across
+          kv       a2 to c2  a to c
+
+          slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
+          assumes:  Raft for orders and kv, since no 'system' is set
+    - run: suggest cluster.yaml --level rack --service kv
+      exit: 0
+      stdout: |
+        fixable: moving 1 replica meets all requirements.
+
+          Service  Move      Across
+          kv       a2 to re  a to c
+
+          slower:   kv  writes take 1.5 ms instead of 1 ms (estimated)
+          assumes:  Raft for orders and kv, since no 'system' is set
+    # what is dead is left, and is no destination
+    - run: suggest cluster.yaml --after "kill ra" --service orders
+      exit: 0
+      stdout: |
+        fixable: moving 5 replicas meets all requirements.
+
+          Service  Shard     Move                Across
+          orders   orders-0  a1 to a4            ra to rb
+          orders   orders-1  a1 to b4            a to b
+          orders   orders-2  b2 to c2, b3 to a3  b to c, b to a
+          orders   orders-3  a2 to b2            a to b
+
+          slower:   orders  writes take 1.5 ms instead of 1 ms (estimated)
+          assumes:  Raft for orders and kv, since no 'system' is set
+    - run: suggest cluster.yaml --after "kill a and kill b" --service kv
+      exit: 0
+      stdout: |
+        partly fixable: moving 4 replicas helps, but 1 service needs more.
+
+          Service  Move                                    Across                          Still misses
+          kv       a1 to c2, a2 to c3, a3 to c1, b1 to c4  a to c, a to c, a to c, b to c  survive: az, survive: rack
+
+          risk:     too few replicas are left to copy the data of kv-0
+          assumes:  Raft for orders and kv, since no 'system' is set
+
+          Service  Misses       Why
+          kv       survive: az  it can use only 1 AZ
+
+          fix:  get 2 more AZs for kv, to move 5 replicas
+    # as much as can be had
+    - run: suggest cluster.yaml --after "kill a" --service orders
+      exit: 0
+      stdout: |
+        partly fixable: moving 6 replicas helps, but 1 service needs more.
+
+          Service  Shard     Move                Across          Still misses
+          orders   orders-0  a1 to b4            a to b          spread: {az: 1}, survive: az
+          orders   orders-1  a1 to b2, a3 to c3  a to b, a to c  spread: {az: 1}, survive: az
+          orders   orders-2  b2 to c2            b to c          spread: {az: 1}, survive: az
+          orders   orders-3  a2 to b2, a4 to c4  a to b, a to c  spread: {az: 1}, survive: az
+
+          assumes:  Raft for orders and kv, since no 'system' is set
+
+          Service  Misses           Why
+          orders   spread: {az: 1}  it has 3 replicas, and can use only 2 AZs
+
+          fix:  get one more AZ for orders
+    - run: suggest cluster.yaml --after "kill a" --service orders --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "cluster.yaml", "moves": [
+          {"service": "orders", "group": "orders-0", "from": "/a/ra/a1", "to": "/b/rd/b4"},
+          {"service": "orders", "group": "orders-1", "from": "/a/ra/a1", "to": "/b/rc/b2"},
+          {"service": "orders", "group": "orders-1", "from": "/a/rb/a3", "to": "/c/rf/c3"},
+          {"service": "orders", "group": "orders-2", "from": "/b/rc/b2", "to": "/c/re/c2"},
+          {"service": "orders", "group": "orders-3", "from": "/a/ra/a2", "to": "/b/rc/b2"},
+          {"service": "orders", "group": "orders-3", "from": "/a/rb/a4", "to": "/c/rf/c4"}], "groups": [
+          {"service": "orders", "name": "orders-0", "moves": 1, "fewest": true, "missed": ["spread: {az: 1}", "survive: az"]},
+          {"service": "orders", "name": "orders-1", "moves": 2, "fewest": true, "missed": ["spread: {az: 1}", "survive: az"]},
+          {"service": "orders", "name": "orders-2", "moves": 1, "fewest": true, "missed": ["spread: {az: 1}", "survive: az"]},
+          {"service": "orders", "name": "orders-3", "moves": 2, "fewest": true, "missed": ["spread: {az: 1}", "survive: az"]}], "impossible": [
+          {"service": "orders", "name": "orders-0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true},
+          {"service": "orders", "name": "orders-1", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true},
+          {"service": "orders", "name": "orders-2", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true},
+          {"service": "orders", "name": "orders-3", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get one more AZ for orders"], "proven": true}]}
+    - run: suggest cluster.yaml --after "kill a" --service orders --format patch
+      exit: 0
+      stdout: |
+        --- a/cluster.yaml
+        +++ b/cluster.yaml
+        @@ -9,10 +9,10 @@
+             spread: {az: 1}
+             survive: [az]
+             groups:
+        -      orders-0: [a1, b1, c1]
+        -      orders-1: [a1, a3, c1]        # the leader stays
+        -      orders-2: [b1, b2, b3]
+        -      orders-3: [c1, a2, a4]
+        +      orders-0: [b4, b1, c1]
+        +      orders-1: [b2, c3, c1]        # the leader stays
+        +      orders-2: [b1, c2, b3]
+        +      orders-3: [c1, b2, c4]
+           kv:
+             survive: [az, rack]
+             groups:
+      stderr: |
+        faultline: no set of moves fixes 4 shards; see --format text
+    - run: suggest no-way.yaml
+      exit: 0
+      stdout: |
+        no move helps: 4 services need another change.
+
+          assumes:  Raft for kv, s and e, since no 'system' is set
+
+          Service   Misses                    Why
+          kv, kv-0  survive: az               in 2 AZs, a failure can leave 2 of 5, and it needs 3
+          kv, kv-1  survive: az               it needs all of its replicas
+          s         spread: {az: 1}           it has 3 replicas, and can use only 2 AZs
+          t         survive: node             it needs all of its replicas
+          e         spread: {az: at least 3}  it can use only 2 AZs
+
+          fix:  get a third AZ for kv
+                get a third AZ for s, to move 1 replica
+                set 'write: majority' for t
+                get a third AZ for e, to move 1 replica
+    - run: suggest no-way.yaml --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "no-way.yaml", "moves": [], "groups": [], "impossible": [
+          {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
+          {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
+          {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica"], "proven": true},
+          {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["set 'write: majority' for t"], "proven": true},
+          {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica"], "proven": true}], "advice": [
+          {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
+          {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
+          {"kind": "change", "edits": [
+            {"do": "set", "service": "t", "key": "write", "value": "majority"}]},
+          {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}}]}
+    - run: suggest one-roof.yaml
+      exit: 0
+      stdout: |
+        no move helps: 1 service needs another change.
+
+          assumes:  Raft for s, since no 'system' is set
+
+          Service  Misses           Why
+          s        survive: shared  3 of its 3 replicas can't leave all
+
+          fix:  get one more AZ for s, to move 2 replicas
+    # the moves that what would help needs: of all groups of a line
+    - run: suggest moves-then.yaml
+      exit: 0
+      stdout: |
+        partly fixable: moving 2 replicas helps, but 2 services need more.
+
+          Service  Shard  Move                Across
+          helped   g1     a1 to d1, b1 to e1  a to d, b to e
+
+          Service     Misses              Why
+          unlike, g0  survive: dc + node  no placement meets it
+          unlike, g1  survive: dc + node  no placement meets it
+          alike       survive: dc + node  'g0' loses recent writes if dc a fails
+
+          fix:  add a replica of g0 of unlike on d1
+                  how: add a node; for another copy, ALTER KEYSPACE and repair
+                  remains: 'g0' loses recent writes if a1 fails
+                set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
+                  and add a replica of g0 of unlike on d1
+                  and add a replica of g0 of unlike on e1
+                  and add a replica of g1 of unlike on d1
+                  and add a replica of g1 of unlike on e1
+                  how: read and write with QUORUM
+                  how: add a node; for another copy, ALTER KEYSPACE and repair
+                  cost: requests wait for a majority of all replicas
+                  remains: 'g0' stops if dc a and b1 fail
+                set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for alike
+                  and move g1 of alike from b2 to d1
+                  and move g1 of alike from a2 to e1
+                  how: read and write with QUORUM
+                  how: add a node there, then nodetool decommission the old one
+                  cost: requests wait for a majority of all replicas
+                to accept the risk, set 'may_lose: 1s' for alike
+    - run: suggest many-ways.yaml
+      exit: 0
+      stdout: |
+        no move found: 1 service still misses requirements.
+
+          Service  Misses              Why
+          s        survive: dc + node  no placement meets it
+
+          fix:  set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for s
+                  and move g1 of s from a4 to c2
+                  and move g1 of s from a3 to e1
+                  and move g1 of s from a2 to d1
+                  and move g2 of s from a4 to b3
+                  and move g2 of s from a3 to e1
+                  and 18 more edits, which --format json lists
+                  how: read and write with QUORUM
+                  how: add a node there, then nodetool decommission the old one
+                  cost: requests wait for a majority of all replicas
+    # what is wrong
+    - run: suggest
+      exit: 2
+      stderr: |
+        faultline suggest: no input file; name one, or use '-' for standard input
+        try 'faultline suggest --help'
+    - run: suggest cluster.yaml --service nobody
+      exit: 2
+      stderr: |
+        faultline suggest: unknown service 'nobody'; the file has orders and kv
+    - run: suggest cluster.yaml --level shelf
+      exit: 2
+      stderr: |
+        faultline suggest: unknown level 'shelf'; the file has az, rack, node, shared
+    - run: suggest cluster.yaml --budget 1us --service kv
+      exit: 4
+      stdout: |
+        incomplete: the search was stopped after it had found no moves.
+
+          assumes:  Raft for orders and kv, since no 'system' is set
+      stderr: |
+        faultline suggest: stopped after 1 us (--budget): best result so far
+    - run: suggest cluster.yaml --format csv
+      exit: 0
+      stdout: |
+        service,group,from,to
+        orders,orders-1,/a/rb/a3,/b/rd/b4
+        orders,orders-2,/b/rc/b2,/c/re/c2
+        orders,orders-2,/b/rd/b3,/a/rb/a3
+        orders,orders-3,/a/ra/a2,/b/rc/b2
+        kv,kv-0,/a/ra/a2,/c/rf/c3
+      stderr: |
+        faultline: orders: writes take 1.5 ms instead of 1 ms (estimated)
+        faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
+    # each dependency once, even if both writes and reads stop with it
+    - run: suggest dependency.yaml --service app
+      exit: 0
+      stdout: |
+        no move found: 1 service still misses requirements.
+
+          assumes:  Raft for db, since no 'system' is set
+
+          Service  Misses       Why
+          app      survive: az  it needs db
+
+          fix:  move db from n3 to n7
+    - run: suggest dependency.yaml --service app --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "dependency.yaml", "moves": [], "groups": [], "impossible": [
+          {"service": "app", "name": "app", "why": "'survive: az': it needs db", "instead": ["move db from n3 to n7"], "proven": false}], "advice": [
+          {"kind": "change", "edits": [
+            {"do": "move", "service": "db", "shard": "db", "from": "/az-1/n3", "to": "/az-3/n7", "role": "voter"}]}]}
+    - run: suggest untested.yaml
+      exit: 0
+      stdout: |
+        no move helps: 1 service needs another change.
+
+          assumes:  Raft for s, since no 'system' is set
+
+          Service  Misses  Why
+          s        shared  's' is not tested against 'shared'
+
+          fix:  list what its replicas share, such as a power feed, under 'shared'
+    # a machine that would be overloaded is no met requirement
+    - run: suggest overload.yaml
+      exit: 0
+      stdout: |
+        no move helps: 1 service needs another change.
+
+          Service  Misses  Why
+          kv       -       n3 would run at 120% of capacity if az-1 fails
+
+          fix:  choose other followers, which copies no data: 'faultline suggest FILE --leaders'
+    - run: suggest targets.yaml
+      exit: 0
+      stdout: |
+        partly fixable: moving 1 replica helps, but 1 service needs more.
+
+          Service  Move      Across
+          g        n2 to x2  a to c
+
+          slower:  g  writes take 1.5 ms instead of 1 ms (estimated)
+
+          Service  Misses  Why
+          e        rto     'e' pauses 2 s if az a fails
+
+          fix:  to accept the risk, set 'rto: 2s' for e
+    - run: suggest quotes.yaml --after "kill 'srv 1'" --format patch
+      exit: 0
+      stdout: |
+        --- a/quotes.yaml
+        +++ b/quotes.yaml
+        @@ -2,4 +2,4 @@
+         levels: [az, node]
+         topology: {a: ['srv 1', 'srv 2'], b: [n1], c: [n2]}
+         services:
+        -  s: {system: etcd, survive: [az], replicas: ['srv 1', n1, n2]}
+        +  s: {system: etcd, survive: [az], replicas: ['srv 2', n1, n2]}
+    # each member of etcd has data
+    - run: suggest no-witness.yaml
+      exit: 0
+      stdout: |
+        no move helps: 1 service needs another change.
+
+          Service  Misses       Why
+          config   survive: az  it needs all of its replicas
+
+          fix:  add a replica of config on c1
+                  how: etcdctl member add
+
+- name: suggest-words
+  files:
+    shop.yaml: |
+      faultline: 1
+      levels: [zone, host]
+      topology: {a: [a1, a2], b: [b1, b2], c: [c1]}
+      services:
+        users:
+          system: mongodb
+          survive: [zone]
+          replicas:
+            - {at: a1, role: SECONDARY}  # the primary leads, although it is the last one
+            - b1
+            - {at: a2, role: PRIMARY}
+    witness.yaml: |
+      faultline: 1
+      levels: [site, node]
+      topology: {a: [a1, a2], b: [b1], w: [w1]}
+      services:
+        db: {survive: [site], replicas: [a1, a2, b1]}
+        locks: {replicas: [a1, b1, {at: w1, role: witness}]}
+        cache: {system: stateless, replicas: [a1]}
+        web: {system: stateless, needs: [cache], survive: [site], replicas: [a2, b1]}
+  steps:
+    # members keep their words, and the right one moves
+    - run: suggest shop.yaml --format patch
+      exit: 0
+      stdout: |
+        --- a/shop.yaml
+        +++ b/shop.yaml
+        @@ -6,6 +6,6 @@
+             system: mongodb
+             survive: [zone]
+             replicas:
+        -      - {at: a1, role: SECONDARY}  # the primary leads, although it is the last one
+        +      - {at: c1, role: SECONDARY}  # the primary leads, although it is the last one
+               - b1
+               - {at: a2, role: PRIMARY}
+      stderr: |
+        faultline: users: writes take 1.5 ms instead of 1 ms (estimated)
+    - run: whatif --verbose shop.yaml kill a2
+      exit: 0
+      stdout: |
+        pause: if a2 fails, users pauses.
+
+          Service  Quorum         Now       Data  RPO  RTO
+          users    2 up, needs 2  no spare  safe  0    20 s
+
+          why:      2 of 3 replicas are up
+                    losing one more can cause an outage
+          pauses:   20 s
+                    detect 10 s + elect 10 s
+          assumes:  writes wait for a majority
+                    check that w is 'majority':
+                      mongosh --quiet --eval 'EJSON.stringify(db.adminCommand({getDefaultRWConcern: 1}))'
+    - run: explain shop.yaml
+      exit: 0
+      stdout: |
+        shop.yaml
+
+        The file has no description. Add 'about' and 'scenarios' to explain what it shows.
+
+        Systems:
+          mongodb: lab-tested with MongoDB 8.0.23
+
+        Assumptions:
+          users (mongodb):
+            - writes wait for a majority: w is majority
+            - a majority has each write on disk: writeConcernMajorityJournalDefault is true
+            - a silent primary is replaced after 10 s: electionTimeoutMillis is 10000
+        To check the settings, run these commands:
+          faultline explain shop.yaml --commands > ask.sh
+          sh ask.sh > settings.txt
+          faultline check shop.yaml settings.txt
+    # shared domains contain no replicas to move to
+    - run: suggest shop.yaml --level shared
+      exit: 2
+      stderr: |
+        faultline suggest: --level does not support shared domains here
+    # data stays away from the witness site, and the dependency gets the advice
+    - run: suggest witness.yaml
+      exit: 0
+      stdout: |
+        no move helps: 2 services need another change.
+
+          assumes:  Raft for db and locks, since no 'system' is set
+
+          Service  Misses         Why
+          db       survive: site  the only place that would help is for witnesses
+          cache    survive: site  it has only 1 instance
+          web      survive: site  it needs cache
+
+          fix:  get one more site for db, to move 1 replica
+                add an instance of cache on a new machine in site b

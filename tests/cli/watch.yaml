@@ -1,0 +1,709 @@
+- name: watch-missing
+  fixture: watch-missing
+  env: {PATH: 'bin:/usr/local/bin:/usr/bin:/bin'}
+  steps:
+    # a member that was there and is missing now is down, until it is back
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+          If one fails    node
+          galera        ✓ pauses 5 s
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed: 2 of 2 requirements are met (1 warning, 2 notes)
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |
+        already down: db3
+        now: all shards accept writes and reads
+        worst next failure: writes and reads stop for 1 shard if db1 fails
+
+        members:1:1: warning[FL201] 'galera' stops if db1 fails
+          = why: it has 1 of 2 votes left, and needs 2 to write
+                 only while something is down: db3
+          = fix: bring back node db3
+
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members: note[FL098] db3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+          If one fails    node
+          galera        ✕ DOWN
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed anyway: 1 of 2 requirements is missed (2 warnings, 3 notes)
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |
+        already down: db3
+        now: all shards accept writes and reads
+        worst next failure: writes and reads stop for 1 shard if db1 fails
+
+        members:1:1: warning[FL201] 'galera' stops if db1 fails
+          = why: it has 1 of 2 votes left, and needs 2 to write
+                 only while something is down: db3
+          = fix: bring back node db3
+
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members: note[FL098] db3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+          If one fails    node
+          galera        ✕ DOWN
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed anyway: 1 of 2 requirements is missed (2 warnings, 3 notes)
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+          If one fails    node
+          galera        ✓ pauses 5 s
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed: 2 of 2 requirements are met (1 warning, 2 notes)
+    # it was removed on purpose
+    - run: watch --once --forget --run 'members galera'
+      exit: 0
+      stdout: |
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+        members:1:1: note[FL401] 'galera' has an even number of voters
+          = why: 2 voters tolerate no more failures than 1
+
+        members: no requirements are set. Single points of failure:
+          node db1 stops galera
+          node db2 stops galera
+
+          If one fails  node
+          galera        DOWN
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed: no requirements are set (1 warning, 3 notes)
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+        members:1:1: note[FL401] 'galera' has an even number of voters
+          = why: 2 voters tolerate no more failures than 1
+
+        members: no requirements are set. Single points of failure:
+          node db1 stops galera
+          node db2 stops galera
+
+          If one fails  node
+          galera        DOWN
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed: no requirements are set (1 warning, 3 notes)
+    # one has come, and one has gone
+    - run: watch --once --run 'members galera'
+      exit: 1
+      stdout: |
+        already down: db2
+        now: all shards accept writes and reads
+        worst next failure: writes and reads stop for 1 shard if db1 fails
+
+        members:1:1: error[FL201] 'galera' stops if db1 fails
+          = why: it has 1 of 2 replicas left, and needs 2 to write
+          = lacks: one more node for galera, to add 2 replicas
+
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members: note[FL098] db2 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+        members:1:1: note[FL401] 'galera' has an even number of voters
+
+          If one fails    node
+          galera        ✕ DOWN
+
+          more:  faultline explain FL093 FL098 FL099
+                 --verbose shows each finding in its file
+
+        failed: 1 of 2 requirements is missed (1 warning, 4 notes)
+    # another cluster
+    - run: watch --once --run 'members galera'
+      exit: 0
+      stdout: |
+        members:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
+          |
+        1 | node_name   node_incoming_address
+          | ^
+
+        members: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+
+        members:1:1: note[FL098] a member that fails disappears from these lists while the others have a quorum: check that all are in them
+          |
+        1 | node_name   node_incoming_address
+          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+
+        members:1:1: note[FL401] 'galera' has an even number of voters
+          = why: 2 voters tolerate no more failures than 1
+
+        members: no requirements are set. Single points of failure:
+          node db7 stops galera
+          node db8 stops galera
+
+          If one fails  node
+          galera        DOWN
+
+          more:  faultline explain FL093 FL098 FL099
+
+        passed: no requirements are set (1 warning, 3 notes)
+
+- name: watch-once
+  needs: [explorer]
+  fixture: watch-once
+  steps:
+    - run: watch --once -- cat topics.txt
+      exit: 0
+      stdout: |
+        already down: broker-3
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-1 fails
+
+        cat:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
+
+        cat: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
+
+        cat:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
+          |
+        2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
+          |                                                           ^
+
+          If one fails    broker
+          kafka-min2    ✕ READ-ONLY
+
+          more:  faultline explain FL093 FL098
+
+        passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
+    - run: watch --once --topology machines.csv --fail-on note -- cat topics.txt
+      exit: 1
+      stdout: |
+        already down: broker-3
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-1 fails
+
+        cat:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
+
+        cat:2:9: note[FL407] 'orders-0' spans only two AZs
+          = for: 2 partitions: orders-0 and orders-1
+          = why: losing one of them stops writes
+
+        cat:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
+          |
+        2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
+          |                                                           ^
+
+          If one fails    broker     az
+          kafka-min2    ✕ READ-ONLY  DOWN, data offline
+
+          more:  faultline explain FL098
+
+        failed: 1 of 2 requirements is missed (1 warning, 2 notes)
+    - run: watch --once -- sh -c "echo half; echo 'no broker answers' >&2; exit 3"
+      exit: 3
+      stderr: |
+        faultline: 'sh' failed, with status 3: no broker answers
+    - run: watch --once -- echo hello
+      exit: 3
+      stdout: |
+        echo:1:1: error[FL090] this is not in a supported export format
+          |
+        1 | hello
+          | ^
+          = fix: 'faultline import' lists the kinds, 'faultline import --how KIND' what to run
+
+          more:  faultline explain FL090
+
+        failed: 1 error
+    - run: watch --once -- no-such-command
+      exit: 2
+      stderr: |
+        faultline watch: can't run 'no-such-command': No such file or directory
+    - run: watch --once --run ./topics.txt
+      exit: 2
+      stderr: |
+        faultline watch: can't run 'topics.txt': Permission denied
+    - run: watch --every 1 -- cat topics.txt
+      exit: 2
+      stderr: |
+        faultline watch: --every is a time of a second or more, such as 10s, not '1'
+        try 'faultline watch --help'
+    - run: watch
+      exit: 2
+      stderr: |
+        faultline watch: no command; use: faultline watch -- COMMAND ARG...
+        try 'faultline watch --help'
+    - run: watch -- cat topics.txt
+      exit: 2
+      stderr: |
+        faultline watch: the explorer needs a terminal; without one, use: faultline watch --once -- cat topics.txt
+    # files that somebody else prints anew: an export, a placement
+    - run: watch --once topics.txt --topology machines.csv
+      exit: 0
+      stdout: |
+        already down: broker-3
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-1 fails
+
+        topics.txt:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
+
+        topics.txt:2:9: note[FL407] 'orders-0' spans only two AZs
+          = for: 2 partitions: orders-0 and orders-1
+          = why: losing one of them stops writes
+
+        topics.txt:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
+          |
+        2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
+          |                                                           ^
+
+          If one fails    broker     az
+          kafka-min2    ✕ READ-ONLY  DOWN, data offline
+
+          more:  faultline explain FL098
+
+        passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
+    - run: watch --once topics.txt missing.txt
+      exit: 3
+      stdout: |
+        already down: broker-3
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if broker-1 fails
+
+        topics.txt:2:9: warning[FL201] 'orders-0' stops if broker-2 fails
+          = for: 2 partitions: orders-0 and orders-1
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: broker-3
+          = fix: bring back broker-3
+
+        topics.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
+
+        topics.txt:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
+          |
+        2 |     Topic: orders   Partition: 0    Leader: 2   Replicas: 3,2,1 Isr: 2,1    Elr:    LastKnownElr: 
+          |                                                           ^
+
+          more:  faultline explain FL093 FL098
+
+        incomplete: 1 of 2 requirements is missed (1 warning, 2 notes)
+      stderr: |
+        faultline: cannot read 'missing.txt': No such file or directory
+    - run: watch --once cluster.yaml
+      exit: 1
+      stdout: |
+        cluster.yaml:4:61: error[FL201] 's' stops if node a and node b fail
+        cluster.yaml:4:61: error[FL202] 's' loses recent writes if node a and node b fail
+          |
+        4 | services: {s: {system: etcd, replicas: [a, b, c], survive: [2 node]}}
+          |                                                             ^~~~~~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 the 2 replicas there can acknowledge a write before the others have it
+          = lacks: 2 more nodes for s, to add 2 replicas
+
+          If one fails  node
+          s             pauses 2 s
+
+          missed:  s  survive 2 node: stops with node a and node b
+
+        failed: 1 requirement is missed
+    - run: watch --once cluster.yaml --fail-on never
+      exit: 0
+      stdout: |
+        cluster.yaml:4:61: error[FL201] 's' stops if node a and node b fail
+        cluster.yaml:4:61: error[FL202] 's' loses recent writes if node a and node b fail
+          |
+        4 | services: {s: {system: etcd, replicas: [a, b, c], survive: [2 node]}}
+          |                                                             ^~~~~~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 the 2 replicas there can acknowledge a write before the others have it
+          = lacks: 2 more nodes for s, to add 2 replicas
+
+          If one fails  node
+          s             pauses 2 s
+
+          missed:  s  survive 2 node: stops with node a and node b
+
+        passed anyway: 1 requirement is missed
+    # a placement that was imported starts with what was down
+    - run: watch --once imported.yaml
+      exit: 1
+      stdout: |
+        already down (scenario 'as-found'): a and b
+        now: writes and reads stop and data is at risk for 1 shard
+        worst next failure: no single domain breaks more shards
+
+        imported.yaml:5:3: error[FL203] 's' accepts no writes already
+          |
+        5 |   s: {system: raft, replicas: [a, b, c]}
+          |   ^
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back node a and node b
+
+        imported.yaml: no requirements are set. No single failure stops a service.
+          = fix: add 'survive: [node]' to each service that must outlive the failure of one node
+
+          If one fails  node
+          s             DOWN, data offline
+
+        failed: 1 error
+    - run: watch topics.txt
+      exit: 2
+      stderr: |
+        faultline watch: the explorer needs a terminal; without one, use: faultline watch --once -- topics.txt
+
+- name: watch-opensearch-members
+  fixture: watch-opensearch-members
+  env: {PATH: 'bin:/usr/local/bin:/usr/bin:/bin'}
+  steps:
+    # OpenSearch only knows the ID of a manager that is down; it has the same name as before
+    - run: watch --once --run 'members state'
+      exit: 0
+      stdout: |2
+          If one fails  node           az
+          masters       pauses 31 s  ✓ pauses 31 s
+          shards        pauses 60 s  ✓ pauses 60 s
+
+        passed: 3 of 3 requirements are met
+    - run: watch --once --run 'members state'
+      exit: 0
+      stdout: |
+        already down: n3
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if n1 fails; reads stop for 1 shard if n1 fails
+
+        members:1:484: warning[FL201] 'masters' stops if az b fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: n3
+          = also stops: shards
+          = fix: bring back node n3
+
+        members: note[FL098] n3 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
+
+        members:1:1065: note[FL097] 1 copy of a shard is not assigned to a node, and is skipped
+          |
+        1 | ...allocation_id":{"id":"uPWxEESSReu4IXnhQHH5Bg"}},{"state":"UNASSIGNED","primary":false,"node":null,"relocating_no...
+          |                                                    ^
+
+          If one fails  node                 az
+          masters       DOWN               ✕ DOWN
+          └ shards      WAITS FOR masters  ✕ WAITS FOR masters
+
+          more:  faultline explain FL097 FL098
+                 --verbose shows each finding in its file
+
+        passed anyway: 2 of 3 requirements are missed (2 warnings, 2 notes)
+    # this one is back, and another one is down
+    - run: watch --once --run 'members state'
+      exit: 0
+      stdout: |
+        already down: n1
+        now: all shards accept writes and reads
+        worst next failure: writes stop for 2 shards if n2 fails; reads stop for 1 shard if n2 fails
+
+        members:1:484: warning[FL201] 'masters' stops if az b fails
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+                 only while something is down: n1
+          = also stops: shards
+          = fix: bring back node n1
+
+        members: note[FL098] n1 was in earlier outputs of this cluster, and counts as down; if it was removed on purpose, use --forget
+
+        members:1:1065: note[FL097] 1 copy of a shard is not assigned to a node, and is skipped
+          |
+        1 | ...allocation_id":{"id":"Udi30z18SuqZdVlXWuhEaA"}},{"state":"UNASSIGNED","primary":false,"node":null,"relocating_no...
+          |                                                    ^
+
+          If one fails  node                 az
+          masters       DOWN               ✕ DOWN
+          └ shards      WAITS FOR masters  ✕ WAITS FOR masters
+
+          more:  faultline explain FL097 FL098
+                 --verbose shows each finding in its file
+
+        passed anyway: 2 of 3 requirements are missed (2 warnings, 2 notes)
+    - run: watch --once --run 'members state'
+      exit: 0
+      stdout: |2
+          If one fails  node           az
+          masters       pauses 31 s  ✓ pauses 31 s
+          shards        pauses 60 s  ✓ pauses 60 s
+
+        passed: 3 of 3 requirements are met
+
+- name: watch-run
+  needs: [explorer]
+  fixture: watch-run
+  steps:
+    # the outputs of several commands, and files, are one cluster
+    - run: watch --once --run "cat topics.txt" --run "cat brokers.txt"
+      exit: 1
+      stdout: |
+        already down: broker-12 and broker-13
+        now: writes stop for 1 shard
+        worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
+
+        cat:2:9: error[FL203] 'jobs-0' accepts no writes already
+          |
+        2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
+          |            ^~~~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back broker-12 and broker-13
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
+          If one fails    broker              rack
+          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+
+          more:  faultline explain FL098
+
+        failed: 2 of 2 requirements are missed (1 other error, 1 note)
+    - run: watch --once --run "cat 'topics.txt'" brokers.txt --fail-on never
+      exit: 0
+      stdout: |
+        already down: broker-12 and broker-13
+        now: writes stop for 1 shard
+        worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
+
+        cat:2:9: error[FL203] 'jobs-0' accepts no writes already
+          |
+        2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
+          |            ^~~~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back broker-12 and broker-13
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
+          If one fails    broker              rack
+          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+
+          more:  faultline explain FL098
+
+        passed anyway: 2 of 2 requirements are missed (1 other error, 1 note)
+    - run: watch --once --run "cat topics.txt" -- cat brokers.txt
+      exit: 1
+      stdout: |
+        already down: broker-12 and broker-13
+        now: writes stop for 1 shard
+        worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
+
+        cat:2:9: error[FL203] 'jobs-0' accepts no writes already
+          |
+        2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
+          |            ^~~~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back broker-12 and broker-13
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
+          If one fails    broker              rack
+          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+
+          more:  faultline explain FL098
+
+        failed: 2 of 2 requirements are missed (1 other error, 1 note)
+    - run: watch --once brokers.txt --fail-on never -- cat topics.txt
+      exit: 0
+      stdout: |
+        already down: broker-12 and broker-13
+        now: writes stop for 1 shard
+        worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
+
+        cat:2:9: error[FL203] 'jobs-0' accepts no writes already
+          |
+        2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
+          |            ^~~~
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back broker-12 and broker-13
+
+        cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
+
+          If one fails    broker              rack
+          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+
+          more:  faultline explain FL098
+
+        passed anyway: 2 of 2 requirements are missed (1 other error, 1 note)
+    # one of them fails
+    - run: watch --once --run "cat topics.txt" --run "sh -c 'echo no broker answers >&2; exit 3'"
+      exit: 3
+      stderr: |
+        faultline: 'sh' failed, with status 3: no broker answers
+    - run: watch --once --run "cat topics.txt" --run "no-such-command"
+      exit: 2
+      stderr: |
+        faultline watch: can't run 'no-such-command': No such file or directory
+    - run: watch --once --run "cat 'topics.txt"
+      exit: 2
+      stderr: |
+        faultline watch: --run 'cat': a quote is not closed
+        try 'faultline watch --help'
+    - run: watch --once --run ""
+      exit: 2
+      stderr: |
+        faultline watch: --run '': there is no command
+        try 'faultline watch --help'
+    - run: watch --run "cat topics.txt"
+      exit: 2
+      stderr: |
+        faultline watch: the explorer needs a terminal; without one, use: faultline watch --once --run ...
+    - run: watch --once missing.txt topics.txt
+      exit: 3
+      stdout: |
+        already down: broker-12 and broker-13
+        now: writes stop for 1 shard
+        worst next failure: reads stop and data is at risk for 1 shard if broker-11 fails
+
+        topics.txt:2:9: error[FL203] 'jobs-0' accepts no writes already
+          = why: it has 1 of 3 replicas left, and needs 2 to write
+          = fix: bring back broker-12 and broker-13
+
+        topics.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
+
+        topics.txt:2:51: note[FL098] 2 brokers are in sync nowhere and lead nothing, so they count as down: 'kafka-broker-api-versions.sh' shows whether they answer
+          |
+        2 |     Topic: jobs Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11
+          |                                                          ^~
+
+          more:  faultline explain FL093 FL098
+
+        failed: 2 of 2 requirements are missed (1 other error, 2 notes)
+      stderr: |
+        faultline: cannot read 'missing.txt': No such file or directory
+
+- name: watch-once-sees-what-is-down
+  why: >-
+    Two of three brokers are down, one replica is in sync and two are asked for: every write is refused. Whoever looks at
+    the living cluster must be told, and the exit status must say it.
+  files:
+    topics.txt: |
+      Topic: orders	TopicId: AAAAAAAAAAAAAAAAAAAAAA	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=2
+      	Topic: orders	Partition: 0	Leader: 1	Replicas: 3,2,1	Isr: 1
+      	Topic: orders	Partition: 1	Leader: 1	Replicas: 1,3,2	Isr: 1
+    brokers.txt: |
+      b1:9092 (id: 1 rack: eu-west-3a) -> (
+      	Produce(0): 0 to 9 [usable: 9]
+      )
+  run: watch --once topics.txt brokers.txt
+  exit: 1
+  text: ["writes? (stop|are stopped|refused)|FL203|can't write"]
+
+- name: unknown-is-no-zone
+  why: >-
+    Dead brokers print no rack, and land in 'unknown'. That is no second zone, and no advice about stretching over two
+    zones may come of it.
+  files:
+    topics.txt: |
+      Topic: orders	TopicId: AAAAAAAAAAAAAAAAAAAAAA	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=2
+      	Topic: orders	Partition: 0	Leader: 1	Replicas: 3,2,1	Isr: 1
+      	Topic: orders	Partition: 1	Leader: 1	Replicas: 1,3,2	Isr: 1
+    brokers.txt: |
+      b1:9092 (id: 1 rack: eu-west-3a) -> (
+      	Produce(0): 0 to 9 [usable: 9]
+      )
+  run: watch --once topics.txt brokers.txt
+  not_text: ['(?i)FL407', '(?i)stretched over two']
+
+- name: watch-once-without-racks
+  why: >-
+    kafka-topics prints no racks: all brokers stand side by side, and no verdict about zones is possible. Say so, and how
+    to add them (--topology, or a second export).
+  files:
+    topics.txt: |
+      Topic: orders	TopicId: AAAAAAAAAAAAAAAAAAAAAA	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=2
+      	Topic: orders	Partition: 0	Leader: 1	Replicas: 3,2,1	Isr: 1,2,3
+      	Topic: orders	Partition: 1	Leader: 1	Replicas: 1,3,2	Isr: 1,2,3
+  run: watch --once topics.txt
+  text: ['--topology|(\bracks?\b|\bzones?\b)']

@@ -1,0 +1,218 @@
+- name: headline-of-explorer-has-the-loss
+  why: Writes are gone for good, so the top four lines must mention the loss as well as the outage.
+  yaml: |
+    faultline: 1
+    title: Homelab
+    levels: [host]
+    topology: [pve1, pve2, pve3]
+    services:
+      etcd: {system: etcd, survive: [host], replicas: [pve1, pve2, pve3]}
+      postgres: {system: postgres-patroni, needs: {etcd: read-only}, survive: [host], replicas: [pve1, pve2]}
+      redis: {system: stateless, replicas: [pve2]}
+      nextcloud: {system: stateless, needs: [postgres, redis], survive: [host], replicas: [pve1, pve3]}
+      gitea: {system: stateless, needs: [postgres], replicas: [pve3]}
+      pihole: {system: stateless, survive: [host], replicas: [pve1]}
+      traefik: {system: keepalived, replicas: [pve1, pve2]}
+      ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
+  run: render FILE --panel replicas --keys ':kill pve1<Enter>'
+  exit: 0
+  text: ['pihole stops, postgres loses writes\.']
+
+- name: forecast-of-explorer-has-the-loss
+  why: The forecast says what the headline will.
+  yaml: |
+    faultline: 1
+    title: Homelab
+    levels: [host]
+    topology: [pve1, pve2, pve3]
+    services:
+      etcd: {system: etcd, survive: [host], replicas: [pve1, pve2, pve3]}
+      postgres: {system: postgres-patroni, needs: {etcd: read-only}, survive: [host], replicas: [pve1, pve2]}
+      redis: {system: stateless, replicas: [pve2]}
+      nextcloud: {system: stateless, needs: [postgres, redis], survive: [host], replicas: [pve1, pve3]}
+      gitea: {system: stateless, needs: [postgres], replicas: [pve3]}
+      pihole: {system: stateless, survive: [host], replicas: [pve1]}
+      traefik: {system: keepalived, replicas: [pve1, pve2]}
+      ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
+  run: render FILE --panel replicas --keys ':kill pve1'
+  exit: 0
+  text: ['pihole would stop, postgres would lose writes']
+
+- name: headline-of-can-has-the-loss
+  why: The primary and the only pihole are on pve1.
+  yaml: |
+    faultline: 1
+    title: Homelab
+    levels: [host]
+    topology: [pve1, pve2, pve3]
+    services:
+      etcd: {system: etcd, survive: [host], replicas: [pve1, pve2, pve3]}
+      postgres: {system: postgres-patroni, needs: {etcd: read-only}, survive: [host], replicas: [pve1, pve2]}
+      redis: {system: stateless, replicas: [pve2]}
+      nextcloud: {system: stateless, needs: [postgres, redis], survive: [host], replicas: [pve1, pve3]}
+      gitea: {system: stateless, needs: [postgres], replicas: [pve3]}
+      pihole: {system: stateless, survive: [host], replicas: [pve1]}
+      traefik: {system: keepalived, replicas: [pve1, pve2]}
+      ceph: {system: ceph, survive: [host], replicas: [pve1, pve2, pve3]}
+  run: can FILE kill pve1
+  exit: 1
+  text: ['pihole would stop, postgres would lose writes']
+
+- name: headline-of-a-region-has-the-outage
+  why: Every service stops. The first line must say so, and not only that a cache loses data.
+  yaml: |
+    faultline: 1
+    levels: [region, az]
+    topology: {r1: [a, b]}
+    services:
+      cache: {system: elasticache, replicas: [a, b]}
+      db: {system: rds-multi-az, replicas: [a, b]}
+      web: {system: stateless, replicas: [a, b], needs: [db]}
+  run: whatif FILE kill r1
+  exit: 0
+  text: ['\A[^\n]*if r1 fails, all 3 services stop, cache loses data\.']
+
+- name: headline-names-a-service-once
+  why: One service has both the outage and the loss.
+  yaml: |
+    faultline: 1
+    levels: [region, az]
+    topology: {r1: [a, b]}
+    services:
+      cache: {system: elasticache, replicas: [a, b]}
+  run: whatif FILE kill r1
+  exit: 0
+  text: ['cache stops and loses data\.']
+
+- name: worst-finds-lost-clients
+  why: With two of three nodes down, the clients of that datacenter have no local quorum.
+  yaml: |
+    faultline: 1
+    levels: [dc, node]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
+    services:
+      db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM, replicas: [e1, e2, e3, w1, w2, w3]}
+  run: worst FILE --after 'drain w1' --level node
+  exit: 0
+  text: ['\Aworst: if w2 fails, db fails some requests\.', node +w3 +- +- +db]
+  not_text: [node +e1]
+
+- name: worst-finds-lost-clients-of-pairs
+  why: With two of three nodes down, the clients of that datacenter have no local quorum.
+  yaml: |
+    faultline: 1
+    levels: [dc, node]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
+    services:
+      db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM, replicas: [e1, e2, e3, w1, w2, w3]}
+  run: worst FILE --size 2 --level node
+  exit: 0
+  text: ['\Aworst: if e1 and e2 fail, db fails some requests']
+
+- name: next-failure-loses-clients
+  why: With two of three nodes down, the clients of that datacenter have no local quorum.
+  yaml: |
+    faultline: 1
+    levels: [dc, node]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
+    services:
+      db: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM, replicas: [e1, e2, e3, w1, w2, w3]}
+  run: can FILE drain w1 -f json
+  exit: 0
+  text: ['"next": ?\{\s*"domain": ?"/west/w2",\s*"stops": ?0']
+
+- name: worst-names-a-long-pause
+  why: A synchronous Patroni loses nothing, but its failover takes time.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c]
+    services:
+      db: {system: postgres-patroni-sync, replicas: [a, b, c]}
+  run: worst FILE
+  exit: 0
+  text: ['\Apause: if a fails, db pauses 40 s\.']
+  not_text: [no outage]
+
+- name: worst-lists-an-accepted-pause
+  why: A pause within the rto is no outage, but the worst that happens.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c]
+    services:
+      db: {system: postgres-patroni-sync, replicas: [a, b, c], rto: 1m}
+  run: worst FILE
+  exit: 0
+  text: ['\Ano outage', 'pauses: +db +40 s if a fails']
+
+- name: cuts-follow-a-shard-outage
+  why: Without s1, all of db stops, and web with it.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c, d]
+    services:
+      db: {system: raft, shard_outage: all, shards: {s0: [b, c, d], s1: [a]}}
+      web: {system: stateless, replicas: [b, c], needs: [db], survive: [node]}
+  run: cuts FILE --max 1 --service web
+  exit: 0
+  text: ['\ba +web']
+
+- name: check-follows-a-shard-outage
+  why: Without s1, all of db stops, and web with it.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c, d]
+    services:
+      db: {system: raft, shard_outage: all, shards: {s0: [b, c, d], s1: [a]}}
+      web: {system: stateless, replicas: [b, c], needs: [db], survive: [node]}
+  run: check FILE
+  exit: 1
+  text: ["'web' stops if node a fails"]
+
+- name: no-parts-on-the-map
+  why: The file has three services, and the zones of a region are none of them.
+  yaml: |
+    faultline: 1
+    levels: [region, az]
+    topology: {r1: [a, b, c], r2: [d, e, f]}
+    services:
+      files: {system: gcs, replicas: [r1, r2], survive: [region]}
+      tbl: {system: dynamodb, replicas: [r1]}
+      web: {system: stateless, replicas: [a, d], needs: [files, tbl]}
+  run: render FILE --size 150x45 --keys ':accept <Tab>'
+  exit: 0
+  text: ['web, files, tbl']
+  not_text: ['\(azs\)']
+
+- name: no-parts-in-pairs
+  why: The file has three services, and the zones of a region are none of them.
+  yaml: |
+    faultline: 1
+    levels: [region, az]
+    topology: {r1: [a, b, c], r2: [d, e, f]}
+    services:
+      files: {system: gcs, replicas: [r1, r2], survive: [region]}
+      tbl: {system: dynamodb, replicas: [r1]}
+      web: {system: stateless, replicas: [a, d], needs: [files, tbl]}
+  run: render FILE --size 150x45 --keys wp
+  exit: 0
+  text: [' 2 services are hurt only if both fail']
+  not_text: ['\(azs\)']
+
+- name: no-parts-after-a-heal
+  why: The file has three services, and the zones of a region are none of them.
+  yaml: |
+    faultline: 1
+    levels: [region, az]
+    topology: {r1: [a, b, c], r2: [d, e, f]}
+    services:
+      files: {system: gcs, replicas: [r1, r2], survive: [region]}
+      tbl: {system: dynamodb, replicas: [r1]}
+      web: {system: stateless, replicas: [a, d], needs: [files, tbl]}
+  run: render FILE --size 150x45 --keys ':kill a b<Enter>:heal a b<Enter>'
+  exit: 0
+  text: ['restored: 2 more \w+ accept']
+  not_text: ['\(azs\)']

@@ -1,0 +1,437 @@
+- name: budget-ends
+  steps:
+    # so little that each ends at once, with what is known by then
+    - run: worst --budget 1us --level node ../shop/input.yaml
+      exit: 4
+      stdout: |
+        incomplete: no tested failure breaks anything.
+
+          not checked:  nodes, because the time was up
+      stderr: |
+        faultline worst: stopped after 1 us (--budget): best result so far
+    - run: cuts --budget 1us ../shop/input.yaml
+      exit: 4
+      stdout: |
+        unknown: can't tell whether one failure can stop writes.
+
+          not checked:  sets of 1 or more for orders, carts and archive: search limit reached
+      stderr: |
+        faultline cuts: stopped after 1 us (--budget): best result so far
+    - run: cuts --budget 1us --format json --count ../shop/input.yaml
+      exit: 4
+      stdout: |
+        {"faultline": 1, "file": "../shop/input.yaml", "target": "writes", "max": 3, "groups": [
+          {"service": "orders", "name": "orders-0", "complete_up_to": 0, "counts": []},
+          {"service": "orders", "name": "orders-1", "complete_up_to": 0, "counts": []},
+          {"service": "orders", "name": "orders-2", "complete_up_to": 0, "counts": []},
+          {"service": "carts", "name": "carts-0", "complete_up_to": 0, "counts": []},
+          {"service": "archive", "name": "archive-0", "complete_up_to": 0, "counts": []}], "ended": "budget"}
+      stderr: |
+        faultline cuts: stopped after 1 us (--budget): best result so far
+    - run: odds --budget 1us ../shop/input.yaml
+      exit: 4
+      stdout: |
+        unknown: can't tell the downtime, because no domain has a failure rate.
+
+          find out:  add the mean time between failures and to repair, such as:
+                       domains: {node: {mtbf: 1y, mttr: 4h}}
+          instead:   'faultline cuts' shows which failures stop each service
+      stderr: |
+        faultline odds: stopped after 1 us (--budget): best result so far
+    - run: batches --budget 1us ../shop/input.yaml
+      exit: 4
+      stdout: |
+        No batch was found before the search was stopped.
+
+          not checked:  n1, n2, n3, n4, n5 and 3 more, because the search was stopped
+      stderr: |
+        faultline batches: stopped after 1 us (--budget): best result so far
+    - run: check --budget 1us --quiet ../shop/input.yaml
+      exit: 1
+      stdout: |
+        ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
+        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
+           |
+        32 |     survive: [az]
+           |               ^~
+           = why: it has all its replicas there
+           = fix: move carts-0 from n2 to n5
+           = and: move carts-0 from n3 to n6
+    # long enough
+    - run: worst --budget 1h --level node --top 1 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        worst: if n6 fails, 1 of 5 shards stops, 1 has data at risk.
+
+          Level  Failure  Stops    Data at risk
+          node   n6       archive  archive
+
+          more:  'faultline whatif' shows the causes of each, and how to recover
+    # no time at all
+    - run: worst --budget 0s ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline worst: option '--budget' needs a time like 30s, not '0s'
+        try 'faultline worst --help'
+    - run: cuts --budget soon ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline cuts: option '--budget' needs a time like 30s, not 'soon'
+        try 'faultline cuts --help'
+
+- name: slow-json
+  steps:
+    - run: whatif ../slow-text/input.yaml heal then slow n1 200ms then slow n3 n5 2s disk --format json --steps
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../slow-text/input.yaml", "steps": [
+          {"actions": "slow n1 200ms", "unchanged": [], "changed": {"stopped": 0, "back": 0, "lost": 0, "found": 0, "newest": 0, "leaders": 0}, "killed": [], "drained": [], "slow": [
+            {"domain": "/a/n1", "ms": 200, "disk": false}], "cuts": [], "services": [
+            {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "db", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 1, "help": "move", "command": "etcdctl move-leader MEMBER-ID"}},
+            {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
+            {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "drain"}},
+            {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 200, "groups": 1, "group": "pg", "why": "waits", "of": "/a/n1", "replaced": "no", "limit_s": 30, "help": "drain"}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+            {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+            {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]},
+          {"actions": "slow n3 n5 2s disk", "unchanged": [], "changed": {"stopped": 0, "back": 0, "lost": 0, "found": 0, "newest": 0, "leaders": 0}, "killed": [], "drained": [], "slow": [
+            {"domain": "/a/n1", "ms": 200, "disk": false},
+            {"domain": "/b/n3", "ms": 2000, "disk": true},
+            {"domain": "/c/n5", "ms": 2000, "disk": true}], "cuts": [], "services": [
+            {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "db", "why": "waits", "of": "/b/n3", "replaced": "never", "limit_s": 1}},
+            {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
+            {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "move"}},
+            {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2200, "groups": 1, "group": "pg", "why": "leads", "of": "/b/n3", "replaced": "no", "limit_s": 30}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+            {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+            {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}], "killed": [], "drained": [], "slow": [
+          {"domain": "/a/n1", "ms": 200, "disk": false},
+          {"domain": "/b/n3", "ms": 2000, "disk": true},
+          {"domain": "/c/n5", "ms": 2000, "disk": true}], "cuts": [], "services": [
+          {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "db", "why": "waits", "of": "/b/n3", "replaced": "never", "limit_s": 1}},
+          {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
+          {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "move"}},
+          {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2200, "groups": 1, "group": "pg", "why": "leads", "of": "/b/n3", "replaced": "no", "limit_s": 30}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+          {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+          {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
+    - run: latency ../slow-text/input.yaml --after 'slow n1 200ms' --format csv
+      exit: 0
+      stdout: |
+        service,name,leader,write_ms,write_ms_before,write_by,write_from,write_ms_farthest,read_ms,read_ms_before,read_by,read_from,read_ms_farthest
+        db,db,/a/n1,402,2,/b/n3,,,402,2,/b/n3,,
+        app,app,,0,0,/a/n2,/a/n2,0,0,0,/a/n2,/a/n2,0
+        log,p0,/a/n1,402,2,/c/n5,,,200,0,/a/n1,,
+        log,p1,/b/n3,2,2,/a/n2,,,0,0,/b/n3,,
+        log,p2,/c/n6,2,2,/a/n2,,,0,0,/c/n6,,
+        pg,pg,/b/n3,202,2,/a/n1,,,0,0,/b/n3,,
+      stderr: |
+        faultline: ../slow-text/input.yaml: this ignores the scenario 'as-found'; to start from there, begin --after with 'as-found then'
+    - run: worst ../slow-text/input.yaml --slow 200ms --level node --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../slow-text/input.yaml", "level": "node", "slow_ms": 200, "disk": false, "domains": [
+          {"domain": "/a/n1", "slower": 4, "longer_ms": 400},
+          {"domain": "/b/n3", "slower": 3, "longer_ms": 400},
+          {"domain": "/a/n2", "slower": 2, "longer_ms": 200},
+          {"domain": "/c/n5", "slower": 2, "longer_ms": 200},
+          {"domain": "/c/n6", "slower": 1, "longer_ms": 400},
+          {"domain": "/b/n4", "slower": 1, "longer_ms": 200}]}
+      stderr: |
+        faultline: ../slow-text/input.yaml: this ignores the scenario 'as-found'; to start from there, add --after as-found
+    - run: worst ../slow-text/input.yaml --slow 200ms --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../slow-text/input.yaml", "level": "node", "slow_ms": 200, "disk": false, "domains": [
+          {"domain": "/a/n1", "slower": 4, "longer_ms": 400},
+          {"domain": "/b/n3", "slower": 3, "longer_ms": 400},
+          {"domain": "/a/n2", "slower": 2, "longer_ms": 200},
+          {"domain": "/c/n5", "slower": 2, "longer_ms": 200},
+          {"domain": "/c/n6", "slower": 1, "longer_ms": 400},
+          {"domain": "/b/n4", "slower": 1, "longer_ms": 200}]}
+      stderr: |
+        faultline: ../slow-text/input.yaml: this ignores the scenario 'as-found'; to start from there, add --after as-found
+
+- name: unknown-placements
+  why: without the machines of each shard, the result is unknown, and not that all is well
+  files:
+    input.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {a: [n1, n4, n3], b: [n2, n5], c: [n6]}
+      services:
+        events: {system: kafka, replication_factor: 3, traffic: 1MB/s, replicas: [n1, n2, n3, n4, n5, n6]}
+    mixed.yaml: |
+      faultline: 1
+      levels: [rack, node]
+      topology: {a: [n1, n4, n3], b: [n2, n5], c: [n6]}
+      services:
+        events: {system: kafka, replication_factor: 3, traffic: 1MB/s, replicas: [n1, n2, n3, n4, n5, n6]}
+        kv: {system: etcd, traffic: 1MB/s, replicas: [n1, n2, n6]}
+  steps:
+    - run: worst input.yaml --slow 200ms
+      exit: 0
+      stdout: |
+        can't tell: a slow node may slow down 1 service.
+
+          not checked:  events: with 'replication_factor', any machine may have a shard
+    - run: worst mixed.yaml --slow 200ms
+      exit: 0
+      stdout: |
+        worst: if n1 is 200 ms late, 1 shard slows down.
+
+          If slow  Slower shards  By up to
+          n1                   1    400 ms
+
+          not checked:  events: with 'replication_factor', any machine may have a shard
+    - run: worst input.yaml --slow 200ms --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "input.yaml", "level": "node", "slow_ms": 200, "disk": false, "domains": [], "unknown": ["events"]}
+    - run: worst input.yaml --slow 200ms --format csv
+      exit: 0
+      stdout: |
+        level,domain,slower,longer_ms
+      stderr: |
+        faultline: 'events' is left out: with 'replication_factor', its system chooses the machines of each shard
+    - run: latency input.yaml
+      exit: 0
+      stdout: |
+        unknown: can't tell how long writes take.
+
+          unknown:   where the copies of events are, so they are left out
+          find out:  list each shard's replicas instead of 'replication_factor'
+    - run: latency input.yaml --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "input.yaml", "services": [
+          {"name": "events", "groups": 1, "write": {"median_ms": null, "worst_ms": null, "timed": 0}, "read": {"median_ms": null, "worst_ms": null, "timed": 0}}], "groups": [
+          {"service": "events", "name": "events", "write_ms": null, "read_ms": null}], "unknown": ["events"]}
+    - run: traffic mixed.yaml --top 1
+      exit: 0
+      stdout: |
+        traffic: replication sends 2 MB/s, and uses up to 0.008% of a link.
+
+          Service  Size  Writes   Sends   Catch-up  Full copy
+          kv          -  1 MB/s  2 MB/s  under 1 s          -
+
+          Link         Carries         Bandwidth    Used
+          rack a to b   1 MB/s  assumed 100 Gbps  0.008%
+          and 1 more link
+
+          unknown:   where the copies of events are, so they are left out
+          find out:  list each shard's replicas instead of 'replication_factor'
+          assumes:   typical bandwidths where 'domains' has no 'bandwidth'
+          terms:     a service sends its writes to each of its other replicas
+                     catch-up resyncs a replica that was away for 1 h
+                     a full copy fills an empty one; both use the spare bandwidth
+          source:    'size' and 'traffic' in the file
+          more:      --verbose shows every row
+    - run: traffic input.yaml --format json
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "input.yaml", "away_s": 3600, "total": {"bytes_per_s": 0}, "flows": [], "services": [], "deaths": [], "unknown": ["events"]}
+
+- name: worst-bad
+  steps:
+    - run: worst
+      exit: 2
+      stderr: |
+        faultline worst: no input file; name one, or use '-' for standard input
+        try 'faultline worst --help'
+    - run: worst ../shop/input.yaml ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline worst: only one file can be given
+        try 'faultline worst --help'
+    - run: worst --level noed ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline worst: the file has no level 'noed'; did you mean 'node'?
+    - run: worst --level everywhere ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline worst: unknown level 'everywhere'; the file has region, az, dc, rack, node, shared
+    - run: worst --level az --size 9 ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline worst: option '--size' needs a whole number from 1 to 8, not '9'
+        try 'faultline worst --help'
+    - run: worst --level az --size 0 ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline worst: option '--size' needs a whole number from 1 to 8, not '0'
+        try 'faultline worst --help'
+    - run: worst --level az --top ten ../shop/input.yaml
+      exit: 2
+      stderr: |
+        faultline worst: option '--top' needs a whole number from 1 to 1000000, not 'ten'
+        try 'faultline worst --help'
+
+- name: worst-json
+  steps:
+    - run: worst --format json --level az --size 2 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../shop/input.yaml", "level": "az", "size": 2, "proven": true, "worst": {"writes": [
+           {"domains": ["/eu/eu-1", "/eu/eu-3"], "groups": 5},
+           {"domains": ["/eu/eu-1", "/eu/eu-2"], "groups": 4},
+           {"domains": ["/eu/eu-2", "/eu/eu-3"], "groups": 4},
+           {"domains": ["/eu/eu-1", "/us/us-1"], "groups": 1},
+           {"domains": ["/eu/eu-3", "/us/us-1"], "groups": 1}], "reads": [
+           {"domains": ["/eu/eu-1", "/eu/eu-3"], "groups": 5},
+           {"domains": ["/eu/eu-1", "/eu/eu-2"], "groups": 4},
+           {"domains": ["/eu/eu-2", "/eu/eu-3"], "groups": 4},
+           {"domains": ["/eu/eu-1", "/us/us-1"], "groups": 1},
+           {"domains": ["/eu/eu-3", "/us/us-1"], "groups": 1}], "data": [
+           {"domains": ["/eu/eu-1", "/eu/eu-3"], "groups": 5},
+           {"domains": ["/eu/eu-1", "/eu/eu-2"], "groups": 4},
+           {"domains": ["/eu/eu-2", "/eu/eu-3"], "groups": 4},
+           {"domains": ["/eu/eu-1", "/us/us-1"], "groups": 1},
+           {"domains": ["/eu/eu-3", "/us/us-1"], "groups": 1}]}}
+    - run: worst --format json --level shared --top 1 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../shop/input.yaml", "level": "shared", "size": 1, "proven": true, "worst": {"writes": [
+           {"domains": ["feed-7"], "groups": 4}], "reads": [
+           {"domains": ["feed-7"], "groups": 4}], "data": [
+           {"domains": ["feed-7"], "groups": 4}]}}
+    - run: worst --format csv --size 2 --top 3 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        level,breaks,remark,domains,groups
+        region,writes + reads + data,,/eu + /us,5
+        az,writes + reads + data,,/eu/eu-1 + /eu/eu-3,5
+        az,writes + reads + data,,/eu/eu-1 + /eu/eu-2,4
+        az,writes + reads + data,,/eu/eu-2 + /eu/eu-3,4
+        dc,writes + reads + data,,/eu/eu-1/dc-a + /eu/eu-3/dc-c,5
+        dc,writes + reads + data,,/eu/eu-1/dc-a + /eu/eu-2/dc-b,4
+        dc,writes + reads + data,,/eu/eu-2/dc-b + /eu/eu-3/dc-c,4
+        rack,writes + reads + data,,/eu/eu-1/dc-a/rack-1 + /eu/eu-3/dc-c/rack-1,4
+        rack,writes + reads + data,,/eu/eu-2/dc-b/rack-1 + /eu/eu-3/dc-c/rack-1,4
+        rack,writes + reads + data,,/eu/eu-1/dc-a/rack-1 + /eu/eu-2/dc-b/rack-1,3
+        node,writes + reads + data,,/eu/eu-2/dc-b/rack-1/n4 + /eu/eu-3/dc-c/rack-1/n6,3
+        node,writes + reads + data,,/eu/eu-1/dc-a/rack-1/n1 + /eu/eu-3/dc-c/rack-1/n6,2
+        node,writes + reads + data,,/eu/eu-1/dc-a/rack-1/n2 + /eu/eu-3/dc-c/rack-1/n6,2
+    - run: worst --format json --top 1 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        {"faultline": 1, "file": "../shop/input.yaml", "levels": [
+          {"level": "region", "size": 1, "proven": true, "worst": {"writes": [
+             {"domains": ["/eu"], "groups": 5}], "reads": [
+             {"domains": ["/eu"], "groups": 5}], "data": [
+             {"domains": ["/eu"], "groups": 5}]}},
+          {"level": "az", "size": 1, "proven": true, "worst": {"writes": [
+             {"domains": ["/eu/eu-1"], "groups": 1}], "reads": [
+             {"domains": ["/eu/eu-1"], "groups": 1}], "data": [
+             {"domains": ["/eu/eu-1"], "groups": 1}]}},
+          {"level": "dc", "size": 1, "proven": true, "worst": {"writes": [
+             {"domains": ["/eu/eu-1/dc-a"], "groups": 1}], "reads": [
+             {"domains": ["/eu/eu-1/dc-a"], "groups": 1}], "data": [
+             {"domains": ["/eu/eu-1/dc-a"], "groups": 1}]}},
+          {"level": "rack", "size": 1, "proven": true, "worst": {"writes": [
+             {"domains": ["/eu/eu-1/dc-a/rack-1"], "groups": 1}], "reads": [
+             {"domains": ["/eu/eu-1/dc-a/rack-1"], "groups": 1}], "data": [
+             {"domains": ["/eu/eu-1/dc-a/rack-1"], "groups": 1}]}},
+          {"level": "node", "size": 1, "proven": true, "worst": {"writes": [
+             {"domains": ["/eu/eu-3/dc-c/rack-1/n6"], "groups": 1}], "reads": [
+             {"domains": ["/eu/eu-3/dc-c/rack-1/n6"], "groups": 1}], "data": [
+             {"domains": ["/eu/eu-3/dc-c/rack-1/n6"], "groups": 1}]}},
+          {"level": "shared", "size": 1, "proven": true, "worst": {"writes": [
+             {"domains": ["feed-7"], "groups": 4}], "reads": [
+             {"domains": ["feed-7"], "groups": 4}], "data": [
+             {"domains": ["feed-7"], "groups": 4}]}}]}
+
+- name: worst-text
+  steps:
+    - run: worst ../shop/input.yaml
+      exit: 0
+      stdout: |
+        worst: if eu fails, all 5 shards stop and have data at risk.
+
+          Level   Failure      Stops                         Data at risk
+          region  eu           5 shards of 3 services        5 shards of 3 services
+          az      eu-1         carts                         carts
+          az      eu-3         archive                       archive
+          dc      dc-a         carts                         carts
+          dc      dc-c         archive                       archive
+          rack    dc-a/rack-1  carts                         carts
+          rack    dc-c/rack-1  archive                       archive
+          node    n6           archive                       archive
+          shared  feed-7       4 shards of orders and carts  4 shards of orders and carts
+
+          leaders:  if eu-1 fails, n6 leads about 2 shards instead of 1
+                    if dc-a/rack-1 fails, n6 leads about 2 shards instead of 1
+          more:     'faultline whatif' shows the causes of each, and how to recover
+    - run: worst --level az --size 2 --top 3 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        worst: if eu-1 and eu-3 fail, all 5 shards stop and have data at risk.
+
+          Level  Failure        Stops                         Data at risk
+          az     eu-1 and eu-3  5 shards of 3 services        5 shards of 3 services
+          az     eu-1 and eu-2  4 shards of orders and carts  4 shards of orders and carts
+          az     eu-2 and eu-3  4 shards of 2 services        4 shards of 2 services
+
+          more:  'faultline whatif' shows the causes of each, and how to recover
+    - run: worst --level shared --size 1 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        worst: if feed-7 fails, 4 of 5 shards stop, 4 have data at risk.
+
+          Level   Failure  Stops                         Data at risk
+          shared  feed-7   4 shards of orders and carts  4 shards of orders and carts
+
+          more:  'faultline whatif' shows the causes of each, and how to recover
+    - run: worst --level region --size 8 ../shop/input.yaml
+      exit: 0
+      stdout: |
+        nothing to try: too few domains can fail.
+    # n6 leads more shards since eu-1 failed, and no further failure adds any
+    - run: worst --level az ../shop/input.yaml --after "kill eu-1"
+      exit: 0
+      stdout: |
+        worst: if eu-3 fails, 4 of 5 shards stop, 1 has data at risk.
+
+          Level  Failure  Stops                   Data at risk
+          az     eu-3     4 shards of 2 services  archive
+          az     eu-2     3 shards of orders      -
+
+          more:  'faultline whatif' shows the causes of each, and how to recover
+
+- name: worst-json-for-all-levels
+  why: As in the text, all levels are the default.
+  yaml: |
+    faultline: 1
+    levels: [rack, node]
+    topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
+    services:
+      kv: {replicas: [n1, n3, n4]}
+  run: worst FILE --size 2 --format json
+  exit: 0
+  not_codes: [FL001]
+  text: ['"levels": \[\s*\{"level": "rack"[\s\S]*\{"level": "node"']
+
+- name: worst-takes-topology
+  why: The same for a command without actions.
+  files:
+    topics.txt: |
+      Topic: t	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
+      	Topic: t	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3
+    racks.csv: |
+      node,rack
+      broker-1,r1
+      broker-2,r1
+      broker-3,r2
+  run: worst topics.txt --topology racks.csv --level rack
+  exit: 0
+  text: [rack +r1 +kafka]

@@ -1,0 +1,502 @@
+/* twin_members - changes the members of shards */
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "reference/twin_p.h"
+#include "model/quorums.h"
+
+static struct member_list listed_members(const struct snapshot *w, uint32_t shard)
+{
+	struct member_list r = {.n = shard_size(w->m, shard)};
+
+	for (uint32_t i = 0; i < r.n; i++) {
+		r.places[i] = shard_places(w->m, shard)[i];
+		r.homes[i] = w->shards[shard].home[i];
+		r.roles[i] = shard_roles(w->m, shard)[i];
+		r.was[i] = i;
+	}
+	return r;
+}
+
+struct member_list *twin_all_members(const struct snapshot *w)
+{
+	struct member_list *all = xcalloc(w->m->nshards + 1ul, sizeof(*all));
+
+	for (uint32_t g = 0; g < w->m->nshards; g++)
+		all[g] = listed_members(w, g);
+	return all;
+}
+
+/* ---- changes ---- */
+
+static void add(struct member_list *r, const struct action *a)
+{
+	uint32_t i = 0;
+
+	while (i < r->n && r->places[i] != a->place)
+		i++;
+	if (i == r->n) {
+		r->places[i] = r->homes[i] = a->place;
+		r->was[i] = NOBODY;
+		r->n++;
+	}
+	r->roles[i] = a->role;
+}
+
+static void drop(const struct model *m, struct member_list *r, const struct action *a)
+{
+	struct member_list rest = {.n = 0};
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		if (domain_lies_in(m, r->places[i], a->place))
+			continue;
+		rest.places[rest.n] = r->places[i];
+		rest.homes[rest.n] = r->homes[i];
+		rest.roles[rest.n] = r->roles[i];
+		rest.was[rest.n++] = r->was[i];
+	}
+	*r = rest;
+}
+
+static bool lists_leader(const struct shard_facts *s, const struct member_list *r)
+{
+	bool listed = false;
+
+	for (uint32_t i = 0; i < r->n; i++)
+		listed |= r->roles[i] == ROLE_VOTER || (r->roles[i] == ROLE_FOLLOWER && !s->sem->has_leader);
+	return listed;
+}
+
+/* Members that were promoted are listed as voters if no other one is left. */
+static void list_promoted(const struct shard_facts *s, const struct shard_condition *g, struct member_list *r)
+{
+	for (uint32_t i = 0; i < r->n; i++)
+		if (r->was[i] != NOBODY && s->listed_roles[r->was[i]] == r->roles[i] &&
+		    g->now.config.roles[r->was[i]] == ROLE_VOTER)
+			r->roles[i] = ROLE_VOTER;
+}
+
+static void apply(const struct shard_facts *s, const struct action *a, struct member_list *r)
+{
+	if (a->verb == VERB_ADD)
+		add(r, a);
+	else
+		drop(s->m, r, a);
+}
+
+static set up_to_date(const struct shard_condition *g)
+{
+	return g->now.write_set | g->now.followers;
+}
+
+/* Returns whether the remaining members include a live one that has the data and can lead. */
+static bool is_enough(const struct shard_facts *s, const struct shard_condition *g, const struct member_list *r)
+{
+	bool leads = !s->sem->has_leader, has_data = !s->sem->min_fragments;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		bool holds_data = r->roles[i] != ROLE_ARBITER && r->roles[i] != ROLE_WITNESS;
+		bool same = r->was[i] != NOBODY && s->listed_roles[r->was[i]] == r->roles[i];
+		bool ready = r->was[i] != NOBODY && has(g->serving, r->was[i]);
+		bool keeps = ready && holds_data && has(up_to_date(g), r->was[i]);
+
+		leads |=
+			(same ? g->now.config.roles[r->was[i]] : r->roles[i]) == ROLE_VOTER && (s->sem->min_fragments ? keeps : ready);
+		has_data |= keeps;
+	}
+	return lists_leader(s, r) && leads && has_data;
+}
+
+static bool concerns(const struct model *m, const struct action *a, uint32_t shard)
+{
+	const struct service *sv = &m->services[a->service];
+
+	return (a->verb == VERB_ADD || a->verb == VERB_REMOVE) &&
+	       (a->shard == NO_SHARD ? shard >= sv->first_shard && shard < sv->first_shard + sv->nshards :
+	                               a->shard == shard);
+}
+
+/* ---- changes that the system refuses ---- */
+
+static bool has_vote(uint8_t role)
+{
+	return role_info[role].votes;
+}
+
+/* Returns the voting members that are up and reachable, and in *ret_votes all of them. */
+static uint32_t votes_up(const struct shard_facts *s, const struct snapshot *w, const struct shard_condition *g,
+                         const struct member_list *r, uint32_t *ret_votes)
+{
+	uint32_t up = 0;
+
+	*ret_votes = 0;
+	for (uint32_t i = 0; i < r->n; i++) {
+		bool ready = r->was[i] == NOBODY ? !is_down(s->m, w->marks, r->places[i], DRAINED) : has(g->serving, r->was[i]);
+
+		*ret_votes += has_vote(r->roles[i]);
+		up += has_vote(r->roles[i]) && ready && can_reach_each_other(s->m, w, s->places[g->viewer], r->places[i]);
+	}
+	return up;
+}
+
+/*
+ * A change may not leave fewer votes than a majority of the new members. With healthy, no member is
+ * added while a voting one is down, and otherwise any. With others, those before must be a majority
+ * with the new one.
+ */
+static bool is_refused(const struct shard_facts *s, const struct snapshot *w, const struct shard_condition *g,
+                       const struct member_list *was, const struct member_list *is)
+{
+	uint32_t votes_before, votes;
+	uint32_t before = votes_up(s, w, g, was, &votes_before), up = votes_up(s, w, g, is, &votes);
+
+	switch (s->sem->member_changes) {
+	case CHANGES_ANY:
+	case CHANGES_PRESENT:
+		return false;
+	case CHANGES_HEALTHY:
+		if (is->n > was->n)
+			return before < votes_before;
+		break;
+	case CHANGES_OTHERS:
+		if (is->n > was->n)
+			return votes_before > 1 && before < (votes_before + 1) / 2 + 1;
+		break;
+	default:
+		break;
+	}
+	return (up < before || votes > votes_before) && up < votes / 2 + 1;
+}
+
+/* With present, the system refuses the list that all changes of a step result in, if a member is down. */
+static bool is_list_refused(const struct shard_facts *s, const struct snapshot *w, const struct shard_condition *g,
+                            const struct member_list *r)
+{
+	bool all_up = true;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		bool ready = r->was[i] == NOBODY ? !is_down(s->m, w->marks, r->places[i], DRAINED) : has(g->serving, r->was[i]);
+
+		all_up &= ready && can_reach_each_other(s->m, w, s->places[g->viewer], r->places[i]);
+	}
+	return s->sem->member_changes == CHANGES_PRESENT && !all_up;
+}
+
+static bool same_members(const struct member_list *a, const struct member_list *b)
+{
+	return a->n == b->n && !memcmp(a->places, b->places, a->n * sizeof(a->places[0])) &&
+	       !memcmp(a->roles, b->roles, a->n * sizeof(a->roles[0])) && !memcmp(a->was, b->was, a->n * sizeof(a->was[0]));
+}
+
+/*
+ * Only a shard without a split brain can change its members, and only if it accepts writes or can
+ * fill a new one.
+ */
+static bool change(const struct shard_facts *s, const struct snapshot *w, const struct step *step, uint32_t shard,
+                   const struct shard_condition *g, struct member_list *r)
+{
+	bool changed = false;
+	struct member_list before = *r;
+	struct scene sc = scene_of(s, w, g, AS_IT_IS);
+
+	if (g->nrivals || twin_keeps_members(s, &sc.from[g->viewer].left)
+	    || (g->outcome.writes == ANSWER_NO && s->sem->min_fragments && !twin_fills_others(s, &g->now, g->serving)))
+		return false;
+	for (uint32_t i = 0; i < step->nactions; i++) {
+		struct member_list next = *r;
+
+		if (!concerns(s->m, &step->actions[i], shard))
+			continue;
+		apply(s, &step->actions[i], &next);
+		if (!lists_leader(s, &next)) {
+			next = *r;
+			list_promoted(s, g, &next);
+			apply(s, &step->actions[i], &next);
+		}
+		if (same_members(&next, r) || !is_enough(s, g, &next) || is_refused(s, w, g, r, &next))
+			continue;
+		assert(next.n <= TWIN_MAX_REPLICAS);
+		*r = next;
+		changed = true;
+	}
+	if (!changed || !is_list_refused(s, w, g, r))
+		return changed;
+	*r = before;
+	return false;
+}
+
+/* ---- the state of a shard with its new members ---- */
+
+static set carried(const struct member_list *r, set was)
+{
+	set is = 0;
+
+	for (uint32_t i = 0; i < r->n; i++)
+		if (r->was[i] != NOBODY && has(was, r->was[i]))
+			is |= only(i);
+	return is;
+}
+
+static set new_members(const struct member_list *r)
+{
+	return (only(r->n) - 1) & ~carried(r, ~(set)0);
+}
+
+/* Returns new members, and those with a new role. `was` is the shard before the change. */
+static set in_new_roles(const struct shard_facts *was, const struct member_list *r)
+{
+	set s = new_members(r);
+
+	for (uint32_t i = 0; i < r->n; i++)
+		if (r->was[i] != NOBODY && was->listed_roles[r->was[i]] != r->roles[i])
+			s |= only(i);
+	return s;
+}
+
+static uint32_t carried_member(const struct member_list *r, uint32_t was)
+{
+	for (uint32_t i = 0; i < r->n; i++)
+		if (r->was[i] == was)
+			return i;
+	return NOBODY;
+}
+
+/*
+ * Other members keep roles that they got by a promotion or an accept. Replicas that a system
+ * replaced get those of the lost ones.
+ */
+static struct config carried_config(const struct shard_facts *was, const struct shard_facts *is, const struct config *c,
+                                    const struct member_list *r)
+{
+	struct config next = listed_config(is);
+	set listed = in_new_roles(was, r);
+
+	for (uint32_t i = 0; i < r->n; i++)
+		if (has(r->filled, i))
+			next.roles[i] = r->acting[i];
+		else if (!has(listed, i))
+			next.roles[i] = c->roles[r->was[i]];
+	return next;
+}
+
+/* Members keep their data if their role changes. New ones have none, unless a system filled them. */
+static struct basis carried_basis(const struct shard_facts *was, const struct shard_facts *is, const struct basis *b,
+                                  const struct member_list *r)
+{
+	set listed = in_new_roles(was, r), ready = (listed & carried(r, b->write_set | b->followers)) | r->filled;
+	struct basis next = {
+		.config = carried_config(was, is, &b->config, r),
+		.live = carried(r, b->live),
+		.old = carried(r, b->old) & ~listed,
+		.leader = carried_member(r, b->leader),
+		.chosen = b->chosen,
+		.fallback = b->fallback,
+		.wrote = b->wrote,
+	};
+
+	next.write_set = (carried(r, b->write_set) & ~listed) | (ready & members_with(&next.config, ACKNOWLEDGES));
+	next.followers = (carried(r, b->followers) & ~listed) | (ready & following(&next.config));
+	next.config.electorate = (carried(r, b->config.electorate) & ~listed) | (ready & members_with(&next.config, VOTES));
+	return next;
+}
+
+/*
+ * Selects the next leader if the last one was removed, or can no longer lead in its new role.
+ * Returns whether that is so.
+ */
+static bool select_leader_after_removal(const struct shard_facts *s, struct basis *b, set live)
+{
+	set able = in_role(&b->config, ROLE_VOTER);
+
+	if (!s->sem->has_leader)
+		b->leader = 0;
+	if (!s->sem->has_leader || (b->leader != NOBODY && has(able, b->leader)))
+		return false;
+	b->leader = twin_next_leader(&b->config, first_of(able), b->write_set, live);
+	return true;
+}
+
+/* New members can't recover remembered losses. */
+static struct basis carried_memory(const struct basis *b, const struct member_list *r,
+                                   bool copies_data)
+{
+	struct basis next = {
+		.config.n = r->n, .config.electorate = carried(r, b->config.electorate),
+		.electorate_then = carried(r, b->electorate_then), .write_set = carried(r, b->write_set),
+		.followers = carried(r, b->followers), .live = carried(r, b->live), .old = carried(r, b->old),
+		.gone = carried(r, b->gone), .leader = carried_member(r, b->leader), .chosen = b->chosen,
+		.fallback = b->fallback, .wrote = b->wrote,
+	};
+
+	for (uint32_t i = 0; i < r->n; i++)
+		next.config.roles[i] = r->was[i] != NOBODY ? b->config.roles[r->was[i]] :
+		                       copies_data && role_info[r->roles[i]].holds_live_copy ?
+		                                             ROLE_LEARNER :
+		                                             STRUCK;
+	return next;
+}
+
+/* If a member was removed that could have had the missing writes, the loss is final. */
+static void carry_memories(const struct shard_facts *was, const struct shard_condition *g, const struct member_list *r,
+                           struct shard_condition *next)
+{
+	bool some_left = size_of(carried(r, ~(set)0)) < was->n;
+
+	next->final = g->final;
+	next->final_if_moved = g->final_if_moved;
+	if (some_left && g->nremembered) {
+		next->final = twin_worst_of(g->final, (struct verdict){g->outcome.data, g->outcome.rpo});
+		next->final_if_moved = twin_worst_of(g->final_if_moved, g->if_moved);
+		return;
+	}
+	next->nremembered = g->nremembered;
+	for (uint32_t i = 0; i < g->nremembered; i++)
+		next->remembered[i] = carried_memory(&g->remembered[i], r, g->outcome.data < DATA_BACKUP);
+}
+
+/*
+ * With member_changes: acknowledged, learners that become voters can't acknowledge that. Returns
+ * them if the others are no majority.
+ */
+static set joining_members(const struct shard_facts *was, const struct shard_condition *g, const struct member_list *r)
+{
+	set joining = 0;
+	uint32_t votes = 0, others = 0;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		bool new = r->was[i] == NOBODY, joins = !new && !has_vote(was->listed_roles[r->was[i]]);
+
+		if (!has_vote(r->roles[i]))
+			continue;
+		votes++;
+		others += !joins && (new || has(g->serving, r->was[i]));
+		joining |= joins ? only(i) : 0;
+	}
+	return was->sem->member_changes == CHANGES_ACKNOWLEDGED && others < votes / 2 + 1 ? joining : 0;
+}
+
+static set voting(const struct member_list *r)
+{
+	set s = 0;
+
+	for (uint32_t i = 0; i < r->n; i++)
+		s |= has_vote(r->roles[i]) ? only(i) : 0;
+	return s;
+}
+
+static struct shard_condition carried_situation(const struct shard_facts *was, const struct shard_facts *is,
+                                                const struct shard_condition *g, const struct member_list *r)
+{
+	set new = new_members(r);
+	struct shard_condition next = {
+		.now = carried_basis(was, is, &g->now, r), .down = carried(r, g->down) | new, .present = carried(r, g->present),
+		.empty = carried(r, g->empty), .starting = carried(r, g->starting), .waiting = carried(r, g->waiting),
+		.left = carried(r, g->left), .caught_up = carried(r, g->caught_up), .aborted = carried(r, g->aborted),
+		.uncommitted = g->uncommitted, .serving = carried(r, g->serving),
+		.paused = carried(r, g->paused), .running = carried(r, g->running), .alive = carried(r, g->alive),
+		.stuck = g->stuck, .outcome = g->outcome, .own_rto = g->own_rto,
+		.stopped = carried(r, g->stopped), .drained = carried(r, g->drained), .lost_quorum = g->lost_quorum,
+		.forgetful = carried(r, g->forgetful), .older = carried(r, g->older), .ordered = carried(r, g->ordered),
+		.joining = (carried(r, g->joining) & voting(r)) | joining_members(was, g, r),
+		.behind = carried(r, g->behind), .blaming = carried(r, g->blaming), .blamed = carried(r, g->blamed),
+		.unsynced = carried(r, g->unsynced), .deposed = carried(r, g->deposed),
+	};
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		next.writes_by[i] = r->was[i] == NOBODY ? ANSWER_NO : g->writes_by[r->was[i]];
+		next.reads_by[i] = r->was[i] == NOBODY ? ANSWER_NO : g->reads_by[r->was[i]];
+		next.home[i] = r->homes[i];
+	}
+	carry_memories(was, g, r, &next);
+	next.lost_title = select_leader_after_removal(is, &next.now, next.serving) && twin_elects(is);
+	return next;
+}
+
+/* ---- the model ---- */
+
+/* Quorums can depend on the roles in a shard. */
+static void add_semantics(struct model *own, const struct model *m, uint32_t service)
+{
+	struct service *sv = &own->services[service];
+
+	sv->nby_roles = sv->nshards;
+	sv->by_roles = arena_alloc(&own->arena, sv->nshards * sizeof(*sv->by_roles));
+	for (uint32_t i = 0; i < sv->nshards; i++) {
+		uint32_t g = sv->first_shard + i;
+
+		sv->by_roles[i] = (struct roleset_semantics){
+			g, semantics_with(own, &m->services[service], shard_roles(own, g), shard_size(own, g), &own->arena)};
+	}
+}
+
+/* Returns a copy of the model in which each shard has the members in `rosters`. */
+static struct model *with_members(const struct model *m, const struct member_list *rosters)
+{
+	struct model *own = xcalloc(1, sizeof(*own));
+	struct arena *arena = &own->arena;
+	uint32_t n = 0;
+
+	*own = *m;
+	*arena = (struct arena){0};
+	own->shards = arena_copy(arena, m->shards, m->nshards * sizeof(*own->shards));
+	own->first_replica = arena_alloc(arena, (m->nshards + 1ul) * sizeof(*own->first_replica));
+	own->replicas = arena_alloc(arena, m->nshards * (size_t)TWIN_MAX_REPLICAS * sizeof(*own->replicas));
+	own->rolesets = arena_alloc(arena, m->nshards * sizeof(*own->rolesets));
+	own->nrolesets = m->nshards;
+	for (uint32_t g = 0; g < m->nshards; g++) {
+		own->shards[g].roles = g;
+		own->rolesets[g].roles = arena_copy(arena, rosters[g].roles, rosters[g].n);
+		own->rolesets[g].len = rosters[g].n;
+		own->first_replica[g] = n;
+		for (uint32_t i = 0; i < rosters[g].n; i++)
+			own->replicas[n++] = rosters[g].places[i];
+	}
+	own->first_replica[m->nshards] = own->nreplicas = n;
+	own->services = arena_copy(arena, m->services, m->nservices * sizeof(*own->services));
+	for (uint32_t i = 0; i < m->nservices; i++)
+		if (m->services[i].nby_roles)
+			add_semantics(own, m, i);
+	return own;
+}
+
+void twin_free_members(struct model *m)
+{
+	arena_release(&m->arena);
+	free(m);
+}
+
+struct model *twin_with_members(const struct snapshot *w, const struct member_list *members, const bool *changed)
+{
+	const struct model *m = w->m;
+	struct model *own = NULL;
+
+	for (uint32_t g = 0; g < m->nshards && !own; g++)
+		if (changed[g])
+			own = with_members(m, members);
+	for (uint32_t g = 0; g < m->nshards; g++) {
+		struct shard_facts was = shard_facts_of(m, g), is;
+
+		if (!changed[g])
+			continue;
+		is = shard_facts_of(own, g);
+		w->shards[g] = carried_situation(&was, &is, &w->shards[g], &members[g]);
+	}
+	return own;
+}
+
+struct model *twin_change_members(const struct snapshot *w, const struct step *step, bool *ret_changed)
+{
+	struct member_list *members = twin_all_members(w);
+	struct model *own;
+
+	for (uint32_t g = 0; g < w->m->nshards; g++) {
+		struct shard_facts s = shard_facts_of(w->m, g);
+
+		ret_changed[g] = change(&s, w, step, g, &w->shards[g], &members[g]);
+	}
+	own = twin_with_members(w, members, ret_changed);
+	free(members);
+	return own;
+}

@@ -1,0 +1,232 @@
+/* twin_quorum - roles of replicas, and quorum expressions */
+#include <assert.h>
+#include <string.h>
+
+#include "reference/twin_p.h"
+
+uint32_t size_of(set s)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < TWIN_MAX_REPLICAS; i++)
+		n += has(s, i);
+	return n;
+}
+
+uint32_t first_of(set s)
+{
+	uint32_t i = 0;
+
+	while (!has(s, i))
+		i++;
+	return i;
+}
+
+uint32_t twin_at_least_one(uint32_t rebuild)
+{
+	return rebuild > 1 ? rebuild : 1;
+}
+
+struct shard_facts shard_facts_of(const struct model *m, uint32_t shard)
+{
+	struct shard_facts s = {.m = m,
+	                        .places = shard_places(m, shard),
+	                        .listed_roles = shard_roles(m, shard),
+	                        .n = shard_size(m, shard)};
+
+	for (uint32_t i = 0; i < m->nservices; i++)
+		if (shard >= m->services[i].first_shard && shard < m->services[i].first_shard + m->services[i].nshards)
+			s.service = &m->services[i];
+	assert(s.service && s.n <= TWIN_MAX_REPLICAS);
+	s.sem = shard_semantics(m, shard);
+	return s;
+}
+
+/* Votes elect the leader if `write` needs a majority. */
+bool twin_elects(const struct shard_facts *s)
+{
+	bool majority = false;
+
+	for (uint32_t i = 0; i < s->sem->quorums.write.nterms; i++)
+		majority |= s->sem->quorums.write.terms[i].count == COUNT_MAJORITY;
+	return majority && s->sem->has_leader;
+}
+
+/* ---- roles ---- */
+
+/* The table of roles in docs/concepts.md, column by column. */
+static const bool able[ROLES + 1][ABILITIES] = {
+	/*                votes  acks   holds  copy */
+	[ROLE_VOTER]    = {true,  true,  true,  true},
+	[ROLE_FOLLOWER] = {true,  true,  true,  true},
+	[ROLE_WITNESS]  = {true,  true,  false, false},
+	[ROLE_ARBITER]  = {true,  false, false, false},
+	[ROLE_LEARNER]  = {false, false, true,  true},
+	[ROLE_STANDBY]  = {false, false, true,  true},
+	[ROLE_BACKUP]   = {false, false, true,  false},
+	[STRUCK]        = {false, false, false, false},
+};
+
+set members_with(const struct config *c, enum ability a)
+{
+	set s = 0;
+
+	for (uint32_t i = 0; i < c->n; i++)
+		if (able[c->roles[i]][a])
+			s |= only(i);
+	return s;
+}
+
+set in_role(const struct config *c, unsigned role)
+{
+	set s = 0;
+
+	for (uint32_t i = 0; i < c->n; i++)
+		if (c->roles[i] == role)
+			s |= only(i);
+	return s;
+}
+
+set voters(const struct config *c)
+{
+	return in_role(c, ROLE_VOTER) | in_role(c, ROLE_FOLLOWER);
+}
+
+set following(const struct config *c)
+{
+	return in_role(c, ROLE_LEARNER) | in_role(c, ROLE_STANDBY);
+}
+
+set twin_electorate(const struct shard_facts *s, const struct config *c)
+{
+	set arbiters = in_role(c, ROLE_ARBITER), others = members_with(c, VOTES) & ~arbiters;
+
+	if (s->sem->arbiters_break_ties)
+		return others | (arbiters && !c->no_ties && size_of(others) % 2 == 0 ? only(first_of(arbiters)) : 0);
+	return members_with(c, VOTES) & (counts_current_members(s->sem) ? c->electorate : ~(set)0);
+}
+
+/* Without a leader, followers are voters. At first, all voting replicas are in the electorate. */
+struct config listed_config(const struct shard_facts *s)
+{
+	struct config c = {.n = s->n};
+
+	for (uint32_t i = 0; i < s->n; i++)
+		c.roles[i] = s->listed_roles[i] == ROLE_FOLLOWER && !s->sem->has_leader ? ROLE_VOTER : s->listed_roles[i];
+	c.electorate = members_with(&c, VOTES);
+	return c;
+}
+
+/* ---- quorum expressions ---- */
+
+static uint32_t votes_asked(const struct term *t, uint32_t n)
+{
+	if (t->count == COUNT_MAJORITY)
+		return n / 2 + 1;
+	return t->count == COUNT_ALL ? n : t->number;
+}
+
+static uint32_t domains_asked(const struct term *t, uint32_t d)
+{
+	if (t->scope == SCOPE_EACH)
+		return d;
+	if (t->scope == SCOPE_MOST)
+		return d / 2 + 1;
+	return t->scope == SCOPE_LOCAL ? 1 : t->scope_number;
+}
+
+/* Returns NO_DOMAIN for replicas above this level. They are in no domain of it. */
+domain_id twin_domain_of_level(const struct model *m, domain_id d, unsigned level)
+{
+	while (m->domains[d].level > level)
+		d = m->domains[d].parent;
+	return m->domains[d].level == level ? d : NO_DOMAIN;
+}
+
+static set inside(const struct shard_facts *s, set members, domain_id domain, unsigned level)
+{
+	set in = 0;
+
+	for (uint32_t i = 0; i < s->n; i++)
+		if (has(members, i) && twin_domain_of_level(s->m, s->places[i], level) == domain)
+			in |= only(i);
+	return in;
+}
+
+/* Counts the domains that have enough of their own replicas. */
+static enum answer term_satisfied(const struct shard_facts *s, const struct term *t, set configured, set have)
+{
+	uint32_t d = 0, enough = 0;
+	set counted = 0;
+
+	if (t->scope == SCOPE_WHOLE)
+		return size_of(configured & have) >= votes_asked(t, size_of(configured)) ? ANSWER_YES : ANSWER_NO;
+	for (uint32_t i = 0; i < s->n; i++) {
+		domain_id domain = twin_domain_of_level(s->m, s->places[i], t->level);
+		set own;
+
+		/* only domains that have a voting replica count */
+		if (!has(configured, i) || has(counted, i) || domain == NO_DOMAIN)
+			continue;
+		own = inside(s, configured, domain, t->level);
+		counted |= own;
+		d++;
+		enough += size_of(own & have) >= votes_asked(t, size_of(own));
+	}
+	if (enough < domains_asked(t, d))
+		return ANSWER_NO;
+	/* partial if some domains don't have enough of their replicas */
+	return t->scope == SCOPE_LOCAL && enough < d ? ANSWER_PARTIAL : ANSWER_YES;
+}
+
+/* Asks for each replica whether its own domain has the votes of each local term. */
+static uint64_t unserved_by(const struct shard_facts *s, const struct expr *e, const struct config *c, set have)
+{
+	uint64_t unserved = 0;
+
+	for (uint32_t i = 0; i < s->n; i++)
+		for (const struct term *t = e->terms; t < e->terms + e->nterms; t++) {
+			if (t->scope != SCOPE_LOCAL)
+				continue;
+			domain_id domain = twin_domain_of_level(s->m, s->places[i], t->level);
+			set own = domain == NO_DOMAIN ? 0 : inside(s, twin_electorate(s, c), domain, t->level);
+
+			if (own && size_of(own & have) < votes_asked(t, size_of(own)))
+				unserved |= (uint64_t)1 << i;
+		}
+	return unserved;
+}
+
+void twin_find_unserved(const struct shard_facts *s, const struct quorums *q, const struct config *c, set live,
+                        struct outcome *o)
+{
+	if (o->reads == ANSWER_PARTIAL)
+		o->unserved_reads = unserved_by(s, &q->read, c, live & members_with(c, VOTES));
+	if (o->writes == ANSWER_PARTIAL)
+		o->unserved_writes = unserved_by(s, &q->write, c, live & members_with(c, VOTES));
+	if (o->writes == ANSWER_PARTIAL && q->ack_rule == ACK_EXPR)
+		o->unserved_writes |= unserved_by(s, &q->ack, c, live & members_with(c, ACKNOWLEDGES));
+}
+
+/*
+ * All terms must be satisfied. Totals are counted over all configured voting replicas, up or not,
+ * or over the electorate with electorate: live.
+ */
+enum answer twin_satisfied(const struct shard_facts *s, const struct expr *e, const struct config *c, set have)
+{
+	set counted = twin_electorate(s, c), arbiters = in_role(c, ROLE_ARBITER);
+	enum answer answer = ANSWER_YES;
+
+	if (s->sem->arbiters_break_ties)
+		have = 2 * size_of(have & arbiters) > size_of(arbiters) ? have | arbiters : have & ~arbiters;
+
+	for (uint32_t i = 0; i < e->nterms; i++) {
+		enum answer one = term_satisfied(s, &e->terms[i], counted, have);
+
+		if (one == ANSWER_NO)
+			return ANSWER_NO;
+		if (one == ANSWER_PARTIAL)
+			answer = ANSWER_PARTIAL;
+	}
+	return answer;
+}

@@ -1,0 +1,516 @@
+/*
+ * twin_scene - finds which replicas are up, which reach each other, and what their dependencies
+ * allow
+ */
+#include <assert.h>
+#include <string.h>
+
+#include "reference/twin_p.h"
+
+/* ---- marks ---- */
+
+static bool in_shared(const struct shared *sh, domain_id d)
+{
+	for (uint32_t i = 0; i < sh->nmembers; i++)
+		if (sh->members[i] == d)
+			return true;
+	return false;
+}
+
+/*
+ * A domain is killed or drained if it, a parent, or a shared domain with one of these as a member
+ * is marked. Networks (effect: apart) don't count.
+ */
+static bool is_marked(const struct model *m, const uint8_t *marks, domain_id place, enum own_mark least)
+{
+	for (domain_id d = place;; d = m->domains[d].parent) {
+		if (marks[d] >= least)
+			return true;
+		for (uint32_t i = 0; i < m->nshared; i++)
+			if (!m->shared[i].apart && in_shared(&m->shared[i], d) && marks[m->ndomains + i] >= least)
+				return true;
+		if (d == ROOT)
+			return false;
+	}
+}
+
+/*
+ * A domain also counts as killed if all its children are, and as drained if each child is killed or
+ * drained, unless a provider runs something there.
+ */
+bool is_down(const struct model *m, const uint8_t *marks, domain_id d, enum own_mark least)
+{
+	if (is_marked(m, marks, d, least))
+		return true;
+	for (domain_id child = d + 1; child < m->domains[d].end; child = m->domains[child].end)
+		if (!is_down(m, marks, child, least))
+			return false;
+	return m->domains[d].end > d + 1 && !m->domains[d].has_managed;
+}
+
+/* ---- partitions ---- */
+
+bool domain_lies_in(const struct model *m, domain_id d, place_id p)
+{
+	for (;; d = m->domains[d].parent) {
+		if (d == p || (p >= m->ndomains && in_shared(&m->shared[p - m->ndomains], d)))
+			return true;
+		if (d == ROOT)
+			return false;
+	}
+}
+
+/* Isolating a shared domain isolates each member, also from the other members. */
+static bool is_separated_by_members(const struct model *m, const struct shared *sh, domain_id x, domain_id y)
+{
+	for (uint32_t i = 0; i < sh->nmembers; i++)
+		if (domain_lies_in(m, x, sh->members[i]) != domain_lies_in(m, y, sh->members[i]))
+			return true;
+	return false;
+}
+
+/*
+ * Returns whether a cut separates x and y. A domain in both places of a cut still reaches others
+ * that are in both.
+ */
+static bool is_separated_by_cut(const struct model *m, const struct cut_made *c, domain_id x, domain_id y)
+{
+	if (c->other != NO_PLACE)
+		return (domain_lies_in(m, x, c->place) && domain_lies_in(m, y, c->other))
+		       != (domain_lies_in(m, y, c->place) && domain_lies_in(m, x, c->other));
+	if (c->place < m->ndomains)
+		return domain_lies_in(m, x, c->place) != domain_lies_in(m, y, c->place);
+	return is_separated_by_members(m, &m->shared[c->place - m->ndomains], x, y);
+}
+
+static bool is_killed_network(const struct model *m, const struct snapshot *w, uint32_t shared)
+{
+	return m->shared[shared].apart && w->marks[m->ndomains + shared] == KILLED;
+}
+
+bool can_reach_each_other(const struct model *m, const struct snapshot *w, domain_id x, domain_id y)
+{
+	for (uint32_t i = 0; i < w->ncuts; i++)
+		if (is_separated_by_cut(m, &w->cuts[i], x, y))
+			return false;
+	for (uint32_t i = 0; i < m->nshared; i++)
+		if (is_killed_network(m, w, i) && is_separated_by_members(m, &m->shared[i], x, y))
+			return false;
+	return true;
+}
+
+static bool is_partitioned(const struct model *m, const struct snapshot *w)
+{
+	bool partitioned = w->ncuts > 0;
+
+	for (uint32_t i = 0; i < m->nshared; i++)
+		partitioned |= is_killed_network(m, w, i);
+	return partitioned;
+}
+
+/* ---- dependencies ---- */
+
+/* The location that uses a dependency. */
+struct asker {
+	const struct model *m;
+	const struct snapshot *w;
+	domain_id place;
+	struct dependency_assumptions how;
+};
+
+/*
+ * Returns whether a shard accepts writes or reads from here. With a partition, that needs a
+ * reachable replica that does.
+ */
+static enum answer answer_for(const struct asker *a, uint32_t shard, bool reads)
+{
+	const struct shard_condition *g = &a->w->shards[shard];
+	const uint8_t *by = reads ? g->reads_by : g->writes_by;
+	enum answer by_itself = reads ? g->outcome.reads : g->outcome.writes, best = ANSWER_NO;
+
+	if (a->how.all_well && !is_yes_or_partial(by_itself))
+		return ANSWER_YES;
+	if (a->how.over_cuts || !is_partitioned(a->m, a->w))
+		return by_itself;
+	for (uint32_t i = 0; i < shard_size(a->m, shard); i++)
+		if (by[i] < best && can_reach_each_other(a->m, a->w, a->place, shard_places(a->m, shard)[i]))
+			best = by[i];
+	return best;
+}
+
+bool twin_is_stopped_by_shard(const struct snapshot *w, const struct service *sv, bool reads)
+{
+	for (uint32_t i = 0; sv->vital_shards && i < (reads ? sv->vital_shards : sv->nshards); i++) {
+		const struct outcome *o = &w->shards[sv->first_shard + i].outcome;
+
+		if (o->writes == ANSWER_NO && !is_yes_or_partial(o->reads))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * A dependency is available while any of its shards is, and partial while some aren't. With of:
+ * all, all shards must be available.
+ */
+static enum answer service_for(const struct asker *a, const struct need *need, bool reads)
+{
+	const struct service *sv = &a->m->services[need->service];
+	uint32_t fully = 0, going = 0, stale = 0;
+
+	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, reads))
+		return ANSWER_NO;
+	for (uint32_t i = 0; i < sv->nshards; i++) {
+		enum answer one = answer_for(a, sv->first_shard + i, reads);
+
+		fully += one == ANSWER_YES;
+		going += is_yes_or_partial(one);
+		stale += one == ANSWER_STALE;
+	}
+	if (need->all ? going == sv->nshards : going > 0)
+		return fully == sv->nshards ? ANSWER_YES : ANSWER_PARTIAL;
+	return (need->all ? going + stale == sv->nshards : stale > 0) ? ANSWER_STALE : ANSWER_NO;
+}
+
+static void add_pass(enum answer writes, enum answer reads, struct dependency_limits *left)
+{
+	/* writes need writes, and stale reads make reads stale */
+	left->no_writes |= writes == ANSWER_NO;
+	left->some_writes |= writes == ANSWER_PARTIAL;
+	left->no_reads |= reads == ANSWER_NO;
+	left->stale_reads |= reads == ANSWER_STALE;
+	left->some_reads |= reads == ANSWER_PARTIAL;
+}
+
+static void add_need(const struct asker *a, const struct service *client, const struct need *need,
+                     struct dependency_limits *left);
+
+/* Returns whether a shard serves all, or has a voter with a local quorum in the domain. */
+static bool serves_locally(const struct asker *a, uint32_t shard, domain_id d, bool reads)
+{
+	const struct shard_condition *g = &a->w->shards[shard];
+	enum answer answer = reads ? g->outcome.reads : g->outcome.writes;
+	uint64_t served = g->alive & ~(reads ? g->outcome.unserved_reads : g->outcome.unserved_writes);
+
+	if (answer != ANSWER_PARTIAL || g->outcome.fallback)
+		return answer == ANSWER_YES;
+	for (uint32_t i = 0; i < shard_size(a->m, shard); i++)
+		if (served >> i & 1 && role_info[shard_roles(a->m, shard)[i]].votes
+		    && domain_lies_in(a->m, shard_places(a->m, shard)[i], d))
+			return true;
+	return false;
+}
+
+/* A missing local quorum only matters where the client has a replica that is up. */
+static enum answer service_for_client(const struct asker *a, const struct service *client, const struct need *need, bool reads)
+{
+	const struct service *sv = &a->m->services[need->service];
+	uint8_t level = local_quorum_level(&sv->sem, reads ? TARGET_READS : TARGET_WRITES);
+	enum answer answer = service_for(a, need, reads);
+	struct dependency_limits own = {0};
+
+	if (answer != ANSWER_PARTIAL || !level || need->mode == NEED_START || is_partitioned(a->m, a->w))
+		return answer;
+	ARRAY_EACH(further, sv->needs, sv->nneeds)
+		add_need(a, sv, further, &own);
+	for (uint32_t g = client->first_shard; g < client->first_shard + client->nshards; g++)
+		ARRAY_EACH(d, shard_places(a->m, g), shard_size(a->m, g)) {
+			if (is_down(a->m, a->w->marks, *d, DRAINED))
+				continue;
+			if (a->m->domains[*d].level < level || (reads ? own.some_reads : own.some_writes))
+				return ANSWER_PARTIAL;
+			for (uint32_t i = 0; i < sv->nshards; i++)
+				if (!serves_locally(a, sv->first_shard + i, twin_domain_of_level(a->m, *d, level), reads))
+					return ANSWER_PARTIAL;
+		}
+	return ANSWER_YES;
+}
+
+static void add_need(const struct asker *a, const struct service *client, const struct need *need,
+                     struct dependency_limits *left)
+{
+	enum answer writes = service_for_client(a, client, need, false), reads = service_for_client(a, client, need, true);
+
+	if (need->level)
+		return; /* dependencies with `in` are checked for each replica */
+	switch (need->mode) {
+	case NEED_PASS:
+		add_pass(writes, reads, left);
+		break;
+	case NEED_DOWN:
+		/* stale reads aren't enough */
+		left->no_writes |= !is_yes_or_partial(reads);
+		left->no_reads |= !is_yes_or_partial(reads);
+		left->some_writes |= reads == ANSWER_PARTIAL;
+		left->some_reads |= reads == ANSWER_PARTIAL;
+		break;
+	case NEED_READ_ONLY:
+		left->no_writes |= writes == ANSWER_NO;
+		left->some_writes |= writes == ANSWER_PARTIAL;
+		break;
+	case NEED_FREEZE:
+		/* writes continue, but no decisions can be made */
+		left->frozen |= writes == ANSWER_NO;
+		break;
+	case NEED_NO_NEW_MEMBERS:
+		left->no_members |= writes == ANSWER_NO;
+		break;
+	default:
+		break;
+	}
+}
+
+/* With coordinator: members or both, new members need all dependencies. */
+bool twin_keeps_members(const struct shard_facts *s, const struct dependency_limits *left)
+{
+	return left->no_members
+	       || (s->sem->coordinator != COORDINATOR_LEADERS && (left->no_writes || left->no_reads || left->frozen));
+}
+
+static set inside_domain(const struct model *m, uint32_t shard, domain_id d)
+{
+	set in = 0;
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		if (domain_lies_in(m, shard_places(m, shard)[i], d))
+			in |= only(i);
+	return in;
+}
+
+/* Returns the replicas of a shard that are up and reachable from here. */
+static set reachable_live_members(const struct asker *a, uint32_t shard)
+{
+	set seen = a->w->shards[shard].alive;
+
+	for (uint32_t i = 0; i < shard_size(a->m, shard) && !a->how.over_cuts; i++)
+		if (!can_reach_each_other(a->m, a->w, a->place, shard_places(a->m, shard)[i]))
+			seen &= ~only(i);
+	return seen;
+}
+
+/*
+ * Returns whether a dependency with `in` is available in the domain. Some shard with a live replica
+ * there must be available, and with of: all every shard with a replica there, too.
+ */
+static bool is_served(const struct asker *a, const struct need *need)
+{
+	const struct service *sv = &a->m->services[need->service];
+	domain_id d = twin_domain_of_level(a->m, a->place, need->level);
+	bool some = false;
+
+	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, need->mode == NEED_DOWN))
+		return false;
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		set there = inside_domain(a->m, g, d);
+		bool goes = is_yes_or_partial(answer_for(a, g, true))
+			&& (need->mode == NEED_DOWN || is_yes_or_partial(answer_for(a, g, false)));
+
+		if (need->all && there && !goes)
+			return false;
+		some |= goes && (there & reachable_live_members(a, g));
+	}
+	return some;
+}
+
+static bool is_evaluated(struct dependency_assumptions how, uint32_t need)
+{
+	return how.as_they_are >> need & 1;
+}
+
+static bool all_served(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
+                       struct dependency_assumptions how)
+{
+	struct asker a = {s->m, w, s->places[replica], how};
+
+	for (uint32_t k = 0; k < s->service->nneeds; k++)
+		if (s->service->needs[k].level && is_evaluated(how, k) && !is_served(&a, &s->service->needs[k]))
+			return false;
+	return true;
+}
+
+/* With coordinator: both and decides, replicas need the same dependencies as writes and elections. */
+static bool is_needed_to_start(const struct service *service, const struct need *need)
+{
+	return need->mode == NEED_START
+	       || (service->sem.coordinator >= COORDINATOR_BOTH && !need->level && need->mode != NEED_NO_NEW_MEMBERS);
+}
+
+static bool lets_start(const struct asker *a, const struct need *need)
+{
+	return need->mode == NEED_DOWN ? is_yes_or_partial(service_for(a, need, true)) : service_for(a, need, false) != ANSWER_NO;
+}
+
+bool needs_to_start(const struct service *service)
+{
+	for (uint32_t k = 0; k < service->nneeds; k++)
+		if (is_needed_to_start(service, &service->needs[k]))
+			return true;
+	return false;
+}
+
+static bool may_start_by(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
+                         struct dependency_assumptions how)
+{
+	struct asker a = {s->m, w, s->places[replica], how};
+
+	for (uint32_t k = 0; k < s->service->nneeds; k++)
+		if (is_needed_to_start(s->service, &s->service->needs[k]) && is_evaluated(how, k) && !lets_start(&a, &s->service->needs[k]))
+			return false;
+	return true;
+}
+
+bool may_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica)
+{
+	return may_start_by(s, w, replica, AS_IT_IS);
+}
+
+/* ---- scenes ---- */
+
+static bool waits_to_start(const struct shard_facts *s, const struct snapshot *w, const struct shard_condition *g,
+                           uint32_t i, struct dependency_assumptions how)
+{
+	if (has(g->waiting | g->behind, i))
+		return true;
+	if (!has(g->starting, i))
+		return false;
+	return how.as_they_are == UINT32_MAX || !may_start_by(s, w, i, how);
+}
+
+static void fill_sight(const struct shard_facts *s, const struct snapshot *w, uint32_t i, struct scene *sc,
+                        struct dependency_assumptions how)
+{
+	struct asker a = {s->m, w, s->places[i], how};
+	struct sight *sight = &sc->from[i];
+
+	for (uint32_t j = 0; j < s->n; j++)
+		if (i == j || can_reach_each_other(s->m, w, s->places[i], s->places[j]))
+			sight->reach |= only(j);
+	sight->live = sight->reach & sc->live;
+	for (uint32_t j = 0; j < s->n; j++)
+		for (domain_id d = 0; d < s->m->ndomains; d++)
+			if (can_reach_each_other(s->m, w, s->places[i], d) && can_reach_each_other(s->m, w, s->places[j], d))
+				sight->meets |= only(j);
+	bool is_guided = s->sem->fencing == FENCING_NONE &&
+	                 !s->sem->coordinator_detects; /* or all sides may write */
+	for (uint32_t k = 0; k < s->service->nneeds && s->sem->has_leader; k++)
+		is_guided |= s->service->needs[k].mode == NEED_FREEZE || s->service->needs[k].mode == NEED_READ_ONLY;
+	uint32_t counted = 0;
+	for (domain_id d = 0; d < s->m->ndomains && !is_guided; d++) {
+		counted += !w->down_at_cut[d];
+		sight->domains += !w->down_at_cut[d] && can_reach_each_other(s->m, w, s->places[i], d);
+	}
+	if (sight->domains > counted / 2 + 1)
+		sight->domains = counted / 2 + 1;
+	if (s->sem->fencing == FENCING_NONE) {
+		sight->detector_domains = sight->domains;
+		sight->domains = 0;
+	}
+	for (uint32_t k = 0; k < s->service->nneeds; k++)
+		if (is_evaluated(how, k))
+			add_need(&a, s->service, &s->service->needs[k], &sight->left);
+}
+
+struct scene scene_of(const struct shard_facts *s, const struct snapshot *w, const struct shard_condition *g,
+                      struct dependency_assumptions how)
+{
+	struct scene sc = {.up = 0};
+
+	for (uint32_t i = 0; i < s->n; i++) {
+		bool up = !is_down(s->m, w->marks, s->places[i], DRAINED) && !has(g->felled, i);
+		bool killed = is_down(s->m, w->marks, s->places[i], KILLED) || has(g->felled, i);
+
+		if (up)
+			sc.up |= only(i);
+		if (!up && !killed)
+			sc.drained |= only(i);
+		if (!killed && !has(g->empty, i))
+			sc.present |= only(i);
+		if (up && !all_served(s, w, i, how))
+			sc.unserved |= only(i);
+		if (up && has(g->stopped, i))
+			sc.paused |= only(i);
+		if (up && has(g->joining & ~g->stopped & ~g->empty & ~sc.unserved, i))
+			sc.joining |= only(i);
+		if (!up || waits_to_start(s, w, g, i, how))
+			continue;
+		sc.standing |= only(i);
+		if (!has(g->stopped, i) && all_served(s, w, i, how))
+			*(has(g->empty, i) ? &sc.fillable : &sc.live) |= only(i);
+	}
+	for (uint32_t i = 0; i < s->n; i++)
+		fill_sight(s, w, i, &sc, how);
+	return sc;
+}
+
+/* ---- members that wait for others ---- */
+
+set twin_members_behind(const struct shard_facts *s, const struct shard_condition *g, const struct scene *sc)
+{
+	set up = sc->up & ~g->stopped & ~g->empty, behind = g->joining;
+	/* these are in sync, and nobody marks them */
+	set sources = g->now.write_set & twin_electorate(s, &g->now.config) & members_with(&g->now.config, HOLDS_DATA) & up
+	              & ~sc->unserved & ~g->blamed;
+
+	for (uint32_t i = 0; i < s->n; i++)
+		if (has(g->blaming & ~g->now.write_set, i) && !(sources & sc->from[i].reach))
+			behind |= only(i);
+	return behind & up;
+}
+
+/* ---- members that see too few others ---- */
+
+/*
+ * Finds members that can't reach each other, directly or through a chain of others. Stores the
+ * first one of each such set.
+ */
+static void find_firsts(const struct scene *sc, set running, uint32_t *first)
+{
+	bool more = true;
+
+	for (uint32_t i = 0; i < TWIN_MAX_REPLICAS; i++)
+		first[i] = i;
+	while (more) {
+		more = false;
+		for (uint32_t i = 0; i < TWIN_MAX_REPLICAS; i++)
+			for (uint32_t j = 0; j < TWIN_MAX_REPLICAS; j++)
+				if (has(running, i) && has(running, j) && !has(sc->from[i].reach, j) && first[j] < first[i]) {
+					first[i] = first[j];
+					more = true;
+				}
+	}
+}
+
+/*
+ * Members that see at most half of all members pause. Of the others that can't reach each other,
+ * only the first keeps running. The rest wait until they see all members.
+ */
+void twin_pause(const struct shard_facts *s, struct shard_condition *g, struct scene *sc)
+{
+	set members = twin_electorate(s, &g->now.config);
+	set few = 0, waiting = 0, running;
+	uint32_t first[TWIN_MAX_REPLICAS];
+
+	if (!s->sem->pauses)
+		return;
+	for (uint32_t i = 0; i < s->n; i++) {
+		set seen = members & sc->standing & sc->from[i].reach;
+
+		if (!has(members & sc->standing, i))
+			continue;
+		if (2 * size_of(seen) <= size_of(members))
+			few |= only(i);
+		if (has(g->paused, i) && seen != members)
+			waiting |= only(i);
+	}
+	running = members & sc->standing & ~few & ~waiting;
+	find_firsts(sc, running, first);
+	for (uint32_t i = 0; i < s->n; i++)
+		if (has(running, i) && first[i] != i)
+			waiting |= only(i);
+	g->paused = waiting;
+	sc->paused |= waiting | few;
+	sc->live &= ~sc->paused;
+	sc->fillable &= ~sc->paused;
+	for (uint32_t i = 0; i < s->n; i++)
+		sc->from[i].live &= ~sc->paused;
+}

@@ -1,0 +1,2367 @@
+/* twin_shard - takes a step of one shard: quorums, promotion, accepts, data loss, RTO and status */
+#include <assert.h>
+#include <string.h>
+
+#include "reference/twin_p.h"
+
+/* ---- conditions of writes and reads ---- */
+
+const struct quorums *twin_quorums_of(const struct shard_facts *s, bool fallback)
+{
+	return fallback ? &s->sem->fallback : &s->sem->quorums;
+}
+
+/* Frozen shards with a leader can't make decisions. Without a leader, there are none to make. */
+static bool is_frozen(const struct shard_facts *s, const struct sight *sight)
+{
+	return sight->left.frozen
+	       && (s->sem->frozen == FROZEN_MEMBERS || (s->sem->has_leader && s->sem->coordinator != COORDINATOR_MEMBERS));
+}
+
+/*
+ * While a dependency freezes the shard, the loss of the leader stops writes. With ack: insync, the
+ * loss of any in-sync replica does. Writes resume when the dependency is back. With failover:
+ * operator, the loss of the leader always stops writes until it is back.
+ */
+static bool is_stuck(const struct shard_facts *s, const struct basis *b, const struct sight *sight, bool stuck_before)
+{
+	bool insync = twin_quorums_of(s, b->fallback)->ack_rule == ACK_INSYNC || s->sem->frozen == FROZEN_MEMBERS;
+
+	if (s->sem->has_leader && s->sem->failover == FAILOVER_OPERATOR && !has(sight->live, b->leader))
+		return true;
+	for (uint32_t i = 0; i < s->n && s->sem->frozen == FROZEN_FAILSAFE; i++)
+		if (is_frozen(s, sight) && s->listed_roles[i] != ROLE_BACKUP && !has(sight->live, i))
+			return true;
+	return is_frozen(s, sight)
+	       && (stuck_before || !has(sight->live, b->leader) || (insync && b->write_set & ~sight->live));
+}
+
+struct rules rules_of(const struct shard_facts *s, const struct basis *b, const struct quorums *q,
+                      const struct sight *sight, bool stuck_before)
+{
+	return (struct rules){q, *sight, is_stuck(s, b, sight, stuck_before), has(sight->live, b->leader), b->followers};
+}
+
+/* Writes are partial if only some shards of a dependency are available, or only in part. */
+static enum answer limited(enum answer a, bool some)
+{
+	return a == ANSWER_YES && some ? ANSWER_PARTIAL : a;
+}
+
+/* Replicas outside the electorate have no vote and acknowledge nothing. */
+enum answer twin_quorum_to_write(const struct shard_facts *s, const struct quorums *q, const struct config *c, set live)
+{
+	enum answer write = twin_satisfied(s, &q->write, c, live & members_with(c, VOTES)), ack = ANSWER_YES;
+
+	/* ack: insync and ack: leader add no condition */
+	if (q->ack_rule == ACK_EXPR)
+		ack = twin_satisfied(s, &q->ack, c, live & members_with(c, ACKNOWLEDGES));
+	if (write == ANSWER_NO || ack == ANSWER_NO)
+		return ANSWER_NO;
+	return write == ANSWER_PARTIAL || ack == ANSWER_PARTIAL ? ANSWER_PARTIAL : ANSWER_YES;
+}
+
+/* Returns whether the replicas that are up have the votes for writes, without acknowledgments. */
+static bool has_votes(const struct shard_facts *s, const struct rules *r, const struct config *c)
+{
+	return twin_satisfied(s, &r->q->write, c, r->sight.live & members_with(c, VOTES)) != ANSWER_NO;
+}
+
+static enum answer allowed_to_write(const struct shard_facts *s, const struct rules *r, const struct config *c)
+{
+	uint32_t standbys = can_lower_quorum(s->sem) && r->q == &s->sem->fallback ?
+	                        0 :
+	                        s->sem->min_standbys;
+
+	if (r->stuck || r->sight.left.no_writes || size_of(r->sight.live & following(c)) < standbys)
+		return ANSWER_NO;
+	return limited(twin_quorum_to_write(s, r->q, c, r->sight.live), r->sight.left.some_writes);
+}
+
+/* Returns whether each copy accepts writes by itself, whatever the others have. */
+static bool writes_by_itself(const struct shard_facts *s)
+{
+	return !s->sem->has_leader && (s->sem->fencing == FENCING_NONE || s->sem->restart == RESTART_ANY);
+}
+
+/*
+ * With a leader, writes also need enough in-sync replicas to reconstruct the data, and one of them
+ * must be able to lead. Otherwise one in-sync replica with data is enough. If each copy writes by
+ * itself, the replicas don't have to be in sync, but there must be enough of them.
+ */
+enum answer twin_can_write(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set)
+{
+	set live = r->sight.live, current = live & write_set;
+	bool enough = s->sem->has_leader ? twin_has_enough_voters(s, c, current)
+	              : writes_by_itself(s) ? twin_has_enough_voters(s, c, live)
+	                                    : (current & members_with(c, HOLDS_DATA)) != 0;
+
+	return enough || !s->sem->min_fragments ? allowed_to_write(s, r, c) : ANSWER_NO;
+}
+
+bool twin_has_enough_voters(const struct shard_facts *s, const struct config *c, set live)
+{
+	return size_of(live & voters(c)) >= twin_at_least_one(s->sem->min_fragments)
+	       && (!s->sem->has_leader || live & in_role(c, ROLE_VOTER));
+}
+
+/* After a promotion, enough voters must be up, in-sync or not. */
+enum answer twin_can_write_promoted(const struct shard_facts *s, const struct rules *r, const struct config *c)
+{
+	return twin_has_enough_voters(s, c, r->sight.live) ? allowed_to_write(s, r, c) : ANSWER_NO;
+}
+
+/*
+ * Reads need a quorum, and enough in-sync replicas with data, or any voters after a promotion.
+ * Otherwise, with stale: serve, they are stale if enough other replicas are up.
+ */
+static enum answer can_read_alone(const struct shard_facts *s, const struct rules *r, const struct config *c,
+                                  set write_set, bool promoted)
+{
+	set live = r->sight.live;
+	set readable = promoted || writes_by_itself(s) ? voters(c) : write_set & members_with(c, HOLDS_DATA);
+	enum answer quorum = twin_satisfied(s, &r->q->read, c, live & members_with(c, VOTES));
+	set missing = members_with(c, ACKNOWLEDGES) & twin_electorate(s, c) & ~live;
+
+	if (s->sem->stale == STALE_COMMITTED && size_of(live & readable) >= twin_at_least_one(s->sem->min_fragments)
+	    && (quorum == ANSWER_NO || (missing && is_frozen(s, &r->sight))))
+		return ANSWER_STALE;
+	if (quorum != ANSWER_NO && size_of(live & readable) >= s->sem->min_fragments)
+		return quorum;
+	if (serves_stale(s->sem) && size_of(live & members_with(c, IS_COPY)) >= twin_at_least_one(s->sem->min_fragments))
+		return ANSWER_STALE;
+	return ANSWER_NO;
+}
+
+/* Applies the reads of dependencies too: if they are stale, so are these. */
+static enum answer can_read(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set,
+                            bool promoted)
+{
+	enum answer own = can_read_alone(s, r, c, write_set, promoted);
+
+	if (r->sight.left.no_reads
+	    || (r->stuck && is_frozen(s, &r->sight)
+	        && (s->sem->frozen == FROZEN_STOPS || (s->sem->frozen == FROZEN_LEADER && !r->leads))))
+		return ANSWER_NO;
+	if (is_yes_or_partial(own) && r->sight.left.stale_reads)
+		return ANSWER_STALE;
+	return limited(own, r->sight.left.some_reads);
+}
+
+/* ---- promotion ---- */
+
+/* Replicas in the order in which they get or lose a seat. */
+struct queue {
+	uint32_t who[TWIN_MAX_REPLICAS], len;
+};
+
+static void queue_members(struct queue *q, set members)
+{
+	for (uint32_t i = 0; i < TWIN_MAX_REPLICAS; i++)
+		if (has(members, i))
+			q->who[q->len++] = i;
+}
+
+static void queue_takers(struct queue *q, const struct rules *r, set members)
+{
+	queue_members(q, r->sight.live & members & r->followers);
+	queue_members(q, r->sight.live & members & ~r->followers);
+}
+
+/*
+ * Makes the standby a voter and the voter a standby, also in the electorate. The number of voters
+ * stays the same.
+ */
+static void take_seat(struct config *c, uint32_t taker, uint32_t seat)
+{
+	c->roles[taker] = ROLE_VOTER;
+	c->roles[seat] = ROLE_STANDBY;
+	if (has(c->electorate, seat))
+		c->electorate = (c->electorate & ~only(seat)) | only(taker);
+}
+
+/* Both lists are in the order of the file. */
+static struct config with_seats_taken(const struct config *c, const struct queue *takers, const struct queue *seats,
+                                      uint32_t k)
+{
+	struct config next = *c;
+
+	for (uint32_t i = 0; i < k; i++)
+		take_seat(&next, takers->who[i], seats->who[i]);
+	return next;
+}
+
+/*
+ * Promotes as few replicas as needed for writes, but at least `k`. Returns their number, or NOBODY
+ * if no number is enough.
+ */
+static uint32_t promote_as_few_as_needed(const struct shard_facts *s, struct config *c, const struct rules *r,
+                                         const struct queue *takers, const struct queue *seats, uint32_t k)
+{
+	for (; k <= takers->len && k <= seats->len; k++) {
+		struct config next = with_seats_taken(c, takers, seats, k);
+
+		if (twin_can_write_promoted(s, r, &next) != ANSWER_NO) {
+			*c = next;
+			return k;
+		}
+	}
+	return NOBODY;
+}
+
+/*
+ * Promotes live standbys if failover is automatic and the shard isn't frozen. Returns false if that
+ * doesn't help.
+ */
+bool twin_promote(const struct shard_facts *s, struct config *c, const struct rules *r)
+{
+	struct queue standbys = {0}, seats = {0};
+
+	queue_takers(&standbys, r, in_role(c, ROLE_STANDBY) & (s->sem->restart == RESTART_ALL ? r->followers : ~(set)0));
+	queue_members(&seats, ~r->sight.live & in_role(c, ROLE_VOTER));
+	return s->sem->failover == FAILOVER_AUTO && !is_frozen(s, &r->sight)
+	       && promote_as_few_as_needed(s, c, r, &standbys, &seats, 1) != NOBODY;
+}
+
+struct answers {
+	enum answer writes, reads;
+	bool promoted, fallback;
+};
+
+/* Evaluates writes and reads with one set of expressions. A promotion changes `c`. */
+static struct answers evaluate_answers_with(const struct shard_facts *s, struct config *c, set write_set,
+                                            const struct rules *r)
+{
+	struct answers a = {.writes = twin_can_write(s, r, c, write_set)};
+
+	if (a.writes == ANSWER_NO && twin_promote(s, c, r)) {
+		a.promoted = true;
+		a.writes = twin_can_write_promoted(s, r, c);
+	}
+	a.reads = can_read(s, r, c, write_set, a.promoted);
+	return a;
+}
+
+/*
+ * Switches to the fallback's expressions if they allow writes and the normal ones don't. `r` is set
+ * to the expressions in use.
+ */
+static struct answers evaluate_answers(const struct shard_facts *s, struct basis *b, struct rules *r)
+{
+	struct answers a = evaluate_answers_with(s, &b->config, b->write_set, r), with_fallback;
+	struct rules fallen = *r;
+	struct config c = b->config;
+
+	a.fallback = b->fallback;
+	if (a.writes != ANSWER_NO || !s->sem->has_fallback || b->fallback)
+		return a;
+	if (s->sem->leader_falls_back && s->sem->has_leader && !r->leads)
+		return a;
+	fallen.q = twin_quorums_of(s, true);
+	with_fallback = evaluate_answers_with(s, &c, b->write_set, &fallen);
+	if (with_fallback.writes == ANSWER_NO)
+		return a;
+	with_fallback.fallback = true;
+	b->config = c;
+	*r = fallen;
+	return with_fallback;
+}
+
+/* ---- partitions: which replica's side is reported ---- */
+
+static bool has_coordinator(const struct shard_facts *s)
+{
+	for (uint32_t i = 0; i < s->service->nneeds; i++)
+		if (s->service->needs[i].mode == NEED_FREEZE)
+			return true;
+	return false;
+}
+
+set twin_candidates(const struct shard_facts *s, const struct basis *b, set live)
+{
+	return live & in_role(&b->config, ROLE_VOTER) & (s->sem->min_fragments ? b->write_set : ~(set)0);
+}
+
+/* With coordinator: decides, a leader that it reaches isn't replaced by replica i. */
+bool twin_keeps_leader(const struct search *f, uint32_t i)
+{
+	const struct sight *leader = &f->sc->from[f->b->leader];
+
+	if (f->s->sem->coordinator != COORDINATOR_DECIDES || !f->s->sem->has_leader || i == f->b->leader
+	    || !has(f->sc->live, f->b->leader) || leader->left.frozen)
+		return false;
+	return has_coordinator(f->s)
+	       || (has(leader->meets, i) && !leader->left.no_writes && leader->domains >= f->sc->from[i].domains);
+}
+
+/* A standby, or any member without fencing and votes, doesn't take over if it meets the leader at their coordinator. */
+bool twin_shares_coordinator(const struct search *f, uint32_t i)
+{
+	const struct sight *leader = &f->sc->from[f->b->leader];
+	bool promoted = has(in_role(&f->b->config, ROLE_STANDBY), i) || (f->s->sem->fencing == FENCING_NONE && !twin_elects(f->s));
+
+	return f->s->sem->has_leader && has_coordinator(f->s) && promoted
+	       && has(f->sc->live, f->b->leader) && !leader->left.frozen && has(leader->meets, i)
+	       && !has(f->sc->from[i].reach, f->b->leader);
+}
+
+/* A leader stays if it has the votes, or if only an operator replaces it. */
+static bool members_keep_leader(const struct search *f)
+{
+	struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[f->b->leader], f->stuck);
+
+	return f->s->sem->has_leader && has(twin_candidates(f->s, f->b, f->sc->live), f->b->leader)
+	       && (f->s->sem->failover == FAILOVER_OPERATOR
+	           || (twin_elects(f->s) && !r.sight.left.no_writes && !r.sight.left.frozen
+	               && has_votes(f->s, &r, &f->b->config)));
+}
+
+bool twin_writes_from(const struct search *f, uint32_t i, bool promoting)
+{
+	struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
+	struct config c = f->b->config;
+	bool writes = twin_can_write(f->s, &r, &c, f->b->write_set) != ANSWER_NO;
+
+	return promoting ? !writes && twin_promote(f->s, &c, &r) : writes;
+}
+
+/* Prefers the side that reaches more domains, then the leader, then the order of the file. */
+static uint32_t first_writer(const struct search *f, set who, bool promoting)
+{
+	uint32_t found = NOBODY;
+
+	if (f->s->sem->has_leader && has(who, f->b->leader) && twin_writes_from(f, f->b->leader, promoting))
+		found = f->b->leader;
+	for (uint32_t i = 0; i < f->s->n; i++)
+		if (has(who, i) && (found == NOBODY || f->sc->from[i].domains > f->sc->from[found].domains)
+		    && !twin_keeps_leader(f, i) && !twin_shares_coordinator(f, i)
+		    && (i == f->b->leader || !members_keep_leader(f))
+		    && twin_writes_from(f, i, promoting))
+			found = i;
+	return found;
+}
+
+/* Returns the first of two writers. If no votes elect the leader, a larger side comes before it. */
+static uint32_t better_writer(const struct search *f, uint32_t first, uint32_t later)
+{
+	if (first == NOBODY || later == NOBODY)
+		return first == NOBODY ? later : first;
+	bool larger = f->sc->from[later].domains > f->sc->from[first].domains;
+
+	return larger && f->s->sem->has_leader && !twin_elects(f->s) ? later : first;
+}
+
+/*
+ * Prefers candidates that can write without a promotion, then with one, then `copies` with one. Tries
+ * the expressions in use, then the fallback's.
+ */
+uint32_t twin_writer(const struct search *f, set candidates, set copies)
+{
+	struct search own = *f;
+	uint32_t i = NOBODY;
+
+	for (int k = 0; k < (f->s->sem->has_fallback && !f->b->fallback ? 2 : 1); k++) {
+		own.q = twin_quorums_of(f->s, k || f->b->fallback);
+		i = better_writer(f, i, first_writer(&own, candidates, false));
+		i = better_writer(f, i, first_writer(&own, candidates, true));
+		i = better_writer(f, i, first_writer(&own, copies, true));
+	}
+	return i;
+}
+
+uint32_t twin_find_writer(const struct search *f, set among)
+{
+	return twin_writer(f, among & twin_candidates(f->s, f->b, f->sc->live),
+	                   among & f->sc->live & members_with(&f->b->config, IS_COPY));
+}
+
+/* Returns the replica with the best reads. Prefers the leader, then the order of the file. */
+static uint32_t best_reader(const struct search *f, set who)
+{
+	enum answer best = ANSWERS;
+	uint32_t found = NOBODY;
+
+	for (uint32_t k = f->s->sem->has_leader ? 0 : 1; k <= f->s->n; k++) {
+		uint32_t i = k ? k - 1 : f->b->leader;
+		struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
+		enum answer a = can_read(f->s, &r, &f->b->config, f->b->write_set, false);
+
+		if (has(who, i) && a < best) {
+			best = a;
+			found = i;
+		}
+	}
+	return found;
+}
+
+/*
+ * Returns a replica that can write, otherwise the one with the best reads. Returns the first
+ * replica if none is up.
+ */
+static uint32_t viewer_of(const struct shard_facts *s, const struct scene *sc, const struct basis *b, bool stuck)
+{
+	struct search own = {s, sc, b, twin_quorums_of(s, b->fallback), stuck, 0};
+	const set levels[] = {twin_candidates(s, b, sc->live), sc->live & members_with(&b->config, IS_COPY), sc->live};
+	uint32_t i = twin_find_writer(&own, ~(set)0);
+
+	if (s->sem->has_leader && i != NOBODY && has(sc->from[i].reach, b->leader)
+	    && twin_find_writer(&own, only(b->leader)) != NOBODY)
+		return b->leader;
+	for (size_t k = 0; k < 3 && i == NOBODY; k++)
+		i = best_reader(&own, levels[k]);
+	return i == NOBODY ? 0 : i;
+}
+
+/* The replica whose side is reported, and the conditions there. */
+struct view {
+	uint32_t viewer;
+	struct rules r;
+};
+
+static struct view view_of(const struct shard_facts *s, const struct scene *sc, const struct basis *b, bool stuck)
+{
+	uint32_t i = viewer_of(s, sc, b, stuck);
+
+	return (struct view){i, rules_of(s, b, twin_quorums_of(s, b->fallback), &sc->from[i], stuck)};
+}
+
+/* ---- accept: forced recovery ---- */
+
+/* Removes the votes of all voting replicas that are down. */
+static void remove_votes(const struct shard_facts *s, struct config *c, set live)
+{
+	static const uint8_t struck[ROLES] = {
+		/*
+		 * voters and followers can come back without a vote; witnesses and arbiters no longer count
+		 */
+		[ROLE_VOTER] = ROLE_STANDBY, [ROLE_FOLLOWER] = ROLE_LEARNER, [ROLE_WITNESS] = STRUCK, [ROLE_ARBITER] = STRUCK,
+	};
+	set absent = members_with(c, VOTES) & ~live;
+
+	/* current members keep their role, and join again when they are back */
+	c->electorate &= ~absent;
+	for (uint32_t i = 0; i < c->n && !counts_current_members(s->sem); i++)
+		if (has(absent, i))
+			c->roles[i] = struck[c->roles[i]];
+	c->no_ties = false;
+}
+
+/* Fills the seats of voters that are down. Returns false if too few copies are up. */
+bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct rules *r)
+{
+	set live = r->sight.live;
+	struct queue takers = {0}, seats = {0};
+	struct config next, without_vacant;
+
+	if (size_of(live & members_with(c, IS_COPY)) < twin_at_least_one(s->sem->min_fragments))
+		return false;
+	/* standbys first, then learners, and only as many as needed for writes */
+	queue_takers(&takers, r, in_role(c, ROLE_STANDBY));
+	queue_takers(&takers, r, in_role(c, ROLE_LEARNER));
+	queue_members(&seats, ~live & in_role(c, ROLE_VOTER));
+	if (promote_as_few_as_needed(s, c, r, &takers, &seats, 0) != NOBODY)
+		return true;
+	/* if all of them aren't enough, remove the remaining seats, unless that doesn't help either */
+	next = with_seats_taken(c, &takers, &seats, takers.len < seats.len ? takers.len : seats.len);
+	without_vacant = next;
+	remove_votes(s, &without_vacant, live);
+	if (twin_can_write_promoted(s, r, &without_vacant) != ANSWER_NO
+	    || can_read(s, r, &without_vacant, 0, true) < can_read(s, r, &next, 0, true))
+		next = without_vacant;
+	if (!twin_has_enough_voters(s, &next, live))
+		return false;
+	*c = next;
+	return true;
+}
+
+/* An accept overrides dependencies that only freeze the shard. */
+static struct rules unfrozen(const struct rules *r)
+{
+	struct rules own = *r;
+
+	own.stuck = own.sight.left.frozen = false;
+	return own;
+}
+
+/* Returns whether a forced recovery in this view makes the shard accept writes. */
+static bool recovery_helps(const struct shard_facts *s, const struct basis *b, const struct rules *r)
+{
+	struct rules by_hand = unfrozen(r);
+	struct config c = b->config;
+
+	return twin_fill_seats(s, &c, &by_hand) && twin_can_write_promoted(s, &by_hand, &c) != ANSWER_NO;
+}
+
+/* An operator recovers the first side that accepts writes then, or else the reported one. */
+static struct view view_to_recover(const struct shard_facts *s, const struct scene *sc, const struct basis *b,
+                                   struct view reported)
+{
+	set copies = sc->live & members_with(&b->config, IS_COPY);
+
+	if (recovery_helps(s, b, &reported.r))
+		return reported;
+	for (uint32_t i = 0; i < s->n; i++) {
+		struct view v = {i, rules_of(s, b, reported.r.q, &sc->from[i], false)};
+
+		if (has(copies, i) && recovery_helps(s, b, &v.r))
+			return v;
+	}
+	return reported;
+}
+
+/* ---- failover: shard ---- */
+
+/* The replica that a member is in the services that need this one, or NOBODY. */
+struct stand {
+	uint32_t shard, position;
+};
+
+static bool is_led_by(const struct shard_facts *s, const struct service *sv)
+{
+	for (uint32_t i = 0; sv->sem.has_leader && sv->sem.min_fragments && i < sv->nneeds; i++)
+		if (&s->m->services[sv->needs[i].service] == s->service)
+			return true;
+	return false;
+}
+
+/* Each replica of such a service is the first member on its domain that is none yet. A standby is a standby. */
+static struct stand stand_of(const struct shard_facts *s, uint32_t member)
+{
+	set taken = 0;
+
+	for (uint32_t shard = 0; shard < s->m->nshards; shard++)
+		for (uint32_t k = 0; k < shard_size(s->m, shard); k++) {
+			uint32_t i = 0;
+
+			if (!is_led_by(s, &s->m->services[model_service_of(s->m, shard)]))
+				continue;
+			while (i < s->n && (has(taken, i) || s->places[i] != shard_places(s->m, shard)[k]
+			                    || (s->listed_roles[i] == ROLE_STANDBY) != (shard_roles(s->m, shard)[k] == ROLE_STANDBY)))
+				i++;
+			if (i == member)
+				return (struct stand){shard, k};
+			if (i < s->n)
+				taken |= only(i);
+		}
+	return (struct stand){NOBODY, NOBODY};
+}
+
+/* Returns whether a standby has reached the voter of its own shard since it was down, if it is in one. */
+static bool has_followed(const struct shard_facts *s, const struct basis *b, set live, uint32_t i)
+{
+	set up = live & in_role(&b->config, ROLE_VOTER);
+	uint32_t own = stand_of(s, i).shard;
+
+	if (s->sem->failover != FAILOVER_SHARD || own == NOBODY || has(b->followers, i))
+		return true;
+	for (uint32_t j = 0; j < s->n; j++)
+		if (has(up, j) && stand_of(s, j).shard == own)
+			return true;
+	return false;
+}
+
+static set next_followers(const struct shard_facts *s, const struct basis *b, set live)
+{
+	set next = live & following(&b->config);
+
+	for (uint32_t i = 0; i < s->n; i++)
+		if (has(next, i) && !has_followed(s, b, live, i))
+			next &= ~only(i);
+	return next;
+}
+
+/*
+ * Continues with the live replicas only: they become the in-sync replicas, followers and
+ * electorate.
+ */
+static void keep_live_members(const struct shard_facts *s, struct basis *b, set live)
+{
+	b->config.electorate = live & members_with(&b->config, VOTES);
+	b->write_set = live & members_with(&b->config, ACKNOWLEDGES);
+	b->followers = next_followers(s, b, live);
+	b->old &= ~(b->write_set | b->followers);
+}
+
+static bool accept_loss(const struct shard_facts *s, const struct scene *sc, struct basis *b, struct view *v)
+{
+	struct rules by_hand;
+
+	/* refuse if writes work, or if a dependency stops them */
+	if (twin_can_write(s, &v->r, &b->config, b->write_set) != ANSWER_NO || v->r.sight.left.no_writes)
+		return false;
+	*v = view_to_recover(s, sc, b, *v);
+	by_hand = unfrozen(&v->r);
+	if (!twin_fill_seats(s, &b->config, &by_hand))
+		return false;
+	keep_live_members(s, b, v->r.sight.live);
+	return true;
+}
+
+/* ---- data loss and RPO ---- */
+
+/*
+ * Returns whether an acknowledged write can be on exactly this subset of the in-sync replicas. With
+ * an expression, that is any subset that satisfies it and has the leader, if that is known. With
+ * ack: insync or an expression that can't be satisfied, it is all of them, and with ack: leader, the
+ * leader.
+ */
+static bool is_possible(const struct shard_facts *s, const struct basis *b, set subset)
+{
+	const struct quorums *q = twin_quorums_of(s, b->fallback);
+	struct config then = b->config;
+
+	then.electorate = b->electorate_then;
+	switch (q->ack_rule) {
+	case ACK_INSYNC:
+		return subset == b->write_set;
+	case ACK_LEADER:
+		return subset == only(b->leader);
+	case ACK_EXPR:
+		break;
+	}
+	/* of erasure-coded data, the leader only has a fragment */
+	if (!b->moved && s->sem->has_leader && s->sem->min_fragments == 1 && has(b->write_set & ~subset, b->leader))
+		return false;
+	if (twin_satisfied(s, &q->ack, &then, b->write_set) == ANSWER_NO)
+		return subset == b->write_set;
+	return !(subset & ~b->write_set) && twin_satisfied(s, &q->ack, &then, subset) != ANSWER_NO;
+}
+
+/*
+ * Returns whether every possible subset keeps enough members to reconstruct a write. Witnesses
+ * count.
+ */
+static bool each_subset_keeps_enough(const struct shard_facts *s, const struct basis *b, set keeping)
+{
+	for (set subset = 0; subset < only(s->n); subset++)
+		if (size_of(subset & keeping) < s->sem->min_fragments && is_possible(s, b, subset))
+			return false;
+	return true;
+}
+
+/* Evaluates the data. Replicas in `b->gone` and `old` no longer have the recent writes. */
+static enum data_verdict data_of(const struct shard_facts *s, const struct basis *b, set present, set old)
+{
+	uint32_t rebuild = s->sem->min_fragments;
+	uint32_t copies = size_of(present & members_with(&b->config, IS_COPY));
+	set replicated = b->handed_over && rebuild == 1 ? only(b->leader) : 0;
+
+	if (copies >= rebuild && each_subset_keeps_enough(s, b, (~b->gone & ~old) | replicated))
+		return DATA_SAFE;
+	if (size_of(present & b->write_set & members_with(&b->config, HOLDS_DATA)) >= rebuild)
+		return DATA_RECENT_LOST;
+	if (copies >= rebuild)
+		return DATA_STALE;
+	return present & in_role(&b->config, ROLE_BACKUP) ? DATA_BACKUP : DATA_LOST;
+}
+
+/*
+ * A surviving replica that was in sync or a follower lost at most `lag`, or what it had not flushed
+ * when it was killed. Others can lack any number of writes.
+ */
+static duration rpo_of(const struct shard_facts *s, const struct basis *b, set copies, enum data_verdict data)
+{
+	set current = copies & (b->write_set | b->followers);
+
+	switch (data) {
+	case DATA_SAFE:
+		return 0;
+	case DATA_RECENT_LOST:
+	case DATA_STALE:
+		if (!current)
+			return DURATION_NONE;
+		return current & ~b->old ? s->sem->lag : duration_max(s->sem->lag, s->sem->flush);
+	case DATA_BACKUP:
+		return s->sem->backup_interval;
+	default:
+		return DURATION_NONE;
+	}
+}
+
+/* What is left after a step. */
+struct remains {
+	set present, live;
+	set forsaken;    /* their writes are lost because the shard continues without them */
+	uint32_t leader; /* after the step */
+};
+
+/* Returns whether those that lost unflushed writes can't elect a leader without one that didn't. */
+static bool needs_survivor(const struct shard_facts *s, const struct basis *b, set live)
+{
+	set survivors = live & b->write_set & members_with(&b->config, IS_COPY) & ~b->old & ~b->gone;
+	struct config then = b->config;
+
+	then.electorate = b->electorate_then;
+	return twin_elects(s) && survivors
+	       && twin_satisfied(s, &twin_quorums_of(s, b->fallback)->write, &then,
+	                         live & ~survivors & members_with(&then, VOTES)) == ANSWER_NO;
+}
+
+static struct verdict evaluate_data(const struct shard_facts *s, const struct basis *b, struct remains r)
+{
+	set left = r.present & ~(r.forsaken & b->write_set);
+	set sources = s->sem->has_leader ? left & (~r.forsaken | only(r.leader)) : left;
+	struct basis then = *b;
+	enum data_verdict data;
+	duration rpo;
+
+	then.gone |= ~left;
+	data = data_of(s, &then, left, b->old);
+	rpo = rpo_of(s, b, sources & members_with(&b->config, IS_COPY), data);
+	/* only writes that weren't flushed to disk are lost, and without a leader only those that no other copy has */
+	if (data == DATA_RECENT_LOST && data_of(s, &then, left, 0) == DATA_SAFE
+	    && ((s->sem->has_leader && !needs_survivor(s, &then, r.live)) || duration_max(rpo, s->sem->flush) == rpo))
+		return (struct verdict){data, s->sem->flush};
+	return (struct verdict){data, rpo};
+}
+
+static struct verdict evaluate_if_moved(const struct shard_facts *s, const struct basis *b, struct remains r)
+{
+	struct basis moved = *b;
+
+	moved.moved = true;
+	return evaluate_data(s, &moved, r);
+}
+
+struct verdict twin_worst_of(struct verdict a, struct verdict b)
+{
+	return (struct verdict){a.data > b.data ? a.data : b.data, duration_max(a.rpo, b.rpo)};
+}
+
+static bool same_config(const struct config *a, const struct config *b)
+{
+	return !memcmp(a->roles, b->roles, a->n);
+}
+
+static bool same_basis(const struct basis *a, const struct basis *b)
+{
+	return a->write_set == b->write_set && a->followers == b->followers && a->leader == b->leader && a->old == b->old
+	       && a->gone == b->gone
+	       && a->fallback == b->fallback && a->electorate_then == b->electorate_then
+	       && same_config(&a->config, &b->config);
+}
+
+/* Remembers a loss that isn't final. Replicas that are empty now can't recover it. */
+static void remember_loss(struct shard_condition *g, const struct basis *b)
+{
+	struct basis verdict = *b;
+
+	verdict.gone = g->empty;
+	verdict.handed_over = false;
+	for (uint32_t i = 0; i < g->nremembered; i++)
+		if (same_basis(&g->remembered[i], &verdict))
+			return;
+	assert(g->nremembered < MAX_REMEMBERED);
+	g->remembered[g->nremembered++] = verdict;
+}
+
+/* With returns_without: writes, returns the replicas that lack the writes of a basis. */
+static set gap_of(const struct shard_facts *s, const struct basis *b, set empty)
+{
+	if (s->sem->returns_without != WITHOUT_WRITES || !s->sem->min_fragments)
+		return 0;
+	return members_with(&b->config, ACKNOWLEDGES) & (~b->write_set | b->gone | empty);
+}
+
+/*
+ * Evaluates data loss over all sides.
+ *
+ * A loss is remembered, and evaluated in each step again, because replicas may come back with the
+ * data. It becomes final when the shard has a leader and accepts writes, or after an accept. `then`
+ * has the sides before the step, with the reported one first. A basis with a gap is remembered, too.
+ * A loss in this step is at least the writes of the time `unnoticed`.
+ */
+static struct verdict evaluate_all_data(const struct shard_facts *s, struct shard_condition *g,
+                                        const struct basis *then, struct remains step,
+                                        duration unnoticed, bool minority, bool becomes_final)
+{
+	struct remains all = {step.present, step.live, 0, step.leader};
+	struct verdict worst = g->final;
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < g->nremembered; i++) {
+		struct verdict moved = evaluate_if_moved(s, &g->remembered[i], all);
+
+		worst = twin_worst_of(worst, evaluate_data(s, &g->remembered[i], all));
+		g->if_moved = twin_worst_of(g->if_moved, moved);
+		if (moved.data != DATA_SAFE || gap_of(s, &g->remembered[i], 0))
+			g->remembered[kept++] = g->remembered[i];
+	}
+	g->nremembered = kept;
+	/* each side of a split brain is evaluated with its own in-sync replicas */
+	for (uint32_t i = 0; i <= g->nrivals; i++) {
+		struct verdict moved = evaluate_if_moved(s, &then[i], i ? all : step);
+		struct verdict own = evaluate_data(s, &then[i], i ? all : step);
+
+		if (!i && own.data != DATA_SAFE)
+			own.rpo = duration_max(own.rpo, unnoticed);
+		if (minority && (own.data != DATA_SAFE || s->sem->restart == RESTART_COMPONENT))
+			own = twin_worst_of(own, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
+		worst = twin_worst_of(worst, own);
+		g->if_moved = twin_worst_of(g->if_moved, moved);
+		if (moved.data != DATA_SAFE || gap_of(s, &then[i], g->empty))
+			remember_loss(g, &then[i]);
+	}
+	if (minority && g->if_moved.data != DATA_SAFE)
+		g->if_moved.rpo = DURATION_NONE;
+	if (becomes_final) {
+		g->final = worst;
+		g->final_if_moved = g->if_moved;
+		g->nremembered = 0;
+	}
+	return worst;
+}
+
+/* ---- leadership, and the state after a step ---- */
+
+/*
+ * Returns the next leader. A leader that is up and in sync stays. Otherwise, it is the first live
+ * in-sync voter. If there is none, it is the first live voter. If no voter is up, the leader doesn't
+ * change.
+ */
+uint32_t twin_next_leader(const struct config *c, uint32_t leader, set write_set, set live)
+{
+	set able = live & in_role(c, ROLE_VOTER);
+
+	if (has(able & write_set, leader) || !able)
+		return leader;
+	return first_of(able & write_set ? able & write_set : able);
+}
+
+/* `current` are the replicas that have the recent writes. */
+static void transfer_leadership(struct basis *b, set current, set live, uint32_t step)
+{
+	uint32_t next = twin_next_leader(&b->config, b->leader, current, live);
+
+	if (next != b->leader)
+		b->chosen = step;
+	b->leader = next;
+}
+
+/* Arbiters have no data to compare, so they can vote for a lagging replica. */
+static bool arbiters_decide(const struct shard_facts *s, const struct basis *b, set live)
+{
+	/* arbiters don't decide with ack: insync or in fallback mode */
+	bool agreed = b->fallback || s->sem->quorums.ack_rule == ACK_INSYNC;
+
+	return twin_elects(s) && !agreed && live & in_role(&b->config, ROLE_ARBITER) && !(live & b->write_set);
+}
+
+/*
+ * Returns whether a lagging replica can lead although too few others are up for writes: without an
+ * election, it needs no votes.
+ */
+static bool leads_without_writes(const struct shard_facts *s, const struct config *c, const struct rules *r)
+{
+	return s->sem->unclean && s->sem->min_fragments && !twin_elects(s) && !r->sight.left.no_writes
+	       && twin_has_enough_voters(s, c, r->sight.live);
+}
+
+/*
+ * Finds a lagging replica to lead after the leader was lost. A standby can replace only the leader.
+ * Returns false if there is none, or if it isn't allowed.
+ */
+static bool find_lagging_leader(const struct shard_facts *s, const struct scene *sc, const struct basis *b,
+                                const struct rules *r, struct config *ret)
+{
+	set live = r->sight.live, voting = in_role(&b->config, ROLE_VOTER),
+		standbys = live & in_role(&b->config, ROLE_STANDBY);
+
+	*ret = b->config;
+	if (s->sem->failover == FAILOVER_OPERATOR
+	    || (s->sem->unclean == UNCLEAN_FAILURE && has(sc->drained & sc->present, b->leader)))
+		return false;
+	if (!s->sem->has_leader || is_frozen(s, &r->sight) || has(live, b->leader) || twin_candidates(s, b, live))
+		return false;
+	if (!s->sem->unclean && (!s->sem->min_fragments || !arbiters_decide(s, b, live)))
+		return false;
+	if (twin_can_write_promoted(s, r, ret) != ANSWER_NO)
+		return true;
+	if (!s->sem->unclean || !standbys || !has(voting, b->leader))
+		return leads_without_writes(s, ret, r);
+	take_seat(ret, first_of(standbys & b->followers ? standbys & b->followers : standbys), b->leader);
+	if (twin_can_write_promoted(s, r, ret) != ANSWER_NO)
+		return true;
+	if (twin_has_enough_voters(s, &b->config, live))
+		*ret = b->config;
+	return leads_without_writes(s, ret, r);
+}
+
+/*
+ * Elects a lagging leader in the same step and evaluates the shard from there. It can lead without
+ * writes only on the side of `reported`. Changes `b` and `v` on success.
+ */
+static bool lead_unclean_from(const struct shard_facts *s, const struct scene *sc, struct basis *b, struct view *v,
+                              uint32_t reported, bool stuck, uint32_t step, struct answers *ret)
+{
+	struct basis next = *b;
+	struct view then;
+
+	if (!find_lagging_leader(s, sc, b, &v->r, &next.config))
+		return false;
+	keep_live_members(s, &next, v->r.sight.live);
+	transfer_leadership(&next, next.write_set, v->r.sight.live, step);
+	then = view_of(s, sc, &next, stuck);
+	*ret = evaluate_answers(s, &next, &then.r);
+	if (ret->writes == ANSWER_NO && !(v->viewer == reported && leads_without_writes(s, &next.config, &then.r)))
+		return false;
+	*b = next;
+	*v = then;
+	return true;
+}
+
+/* With arbiters, a lagging leader can also be elected on another side of a partition. */
+static bool elect_unclean_leader(const struct shard_facts *s, const struct scene *sc, struct basis *b, struct view *v,
+                                 bool stuck, uint32_t step, struct answers *ret)
+{
+	set copies = sc->live & in_role(&b->config, ROLE_ARBITER) ? sc->live & members_with(&b->config, IS_COPY) : 0;
+
+	if (lead_unclean_from(s, sc, b, v, v->viewer, stuck, step, ret))
+		return true;
+	for (uint32_t i = 0; i < s->n; i++) {
+		struct view other = {i, rules_of(s, b, twin_quorums_of(s, b->fallback), &sc->from[i], stuck)};
+
+		if (!has(copies, i) || !lead_unclean_from(s, sc, b, &other, v->viewer, stuck, step, ret))
+			continue;
+		*v = other;
+		return true;
+	}
+	return false;
+}
+
+/* ---- replaced replicas that vote without data ---- */
+
+static void count_as_live(const struct shard_facts *s, struct scene *sc, set blank)
+{
+	sc->blank = blank;
+	sc->live |= blank;
+	sc->fillable &= ~blank;
+	for (uint32_t i = 0; i < s->n; i++)
+		sc->from[i].live |= blank & sc->from[i].reach;
+}
+
+/* Returns whether replica i, other empty replicas and arbiters are a quorum by themselves. */
+static bool elected_without_data(const struct shard_facts *s, const struct basis *b, const struct scene *sc, uint32_t i)
+{
+	struct rules r = {twin_quorums_of(s, b->fallback), sc->from[i], is_frozen(s, &sc->from[i]), false, b->followers};
+
+	r.sight.live &= sc->blank | in_role(&b->config, ROLE_ARBITER);
+	return twin_can_write_promoted(s, &r, &b->config) != ANSWER_NO;
+}
+
+/*
+ * The empty log of the new leader overwrites all others. The shard continues with the replicas that
+ * it reaches.
+ */
+static void overwrite_others(const struct shard_facts *s, const struct scene *sc, struct basis *b, uint32_t leader,
+                             uint32_t step)
+{
+	if (b->leader != leader)
+		b->chosen = step;
+	b->leader = leader;
+	keep_live_members(s, b, sc->from[leader].live);
+}
+
+bool twin_fills_others(const struct shard_facts *s, const struct basis *b, set live)
+{
+	return s->sem->min_fragments && !twin_elects(s) && s->sem->restart != RESTART_COMPONENT
+	       && s->sem->empty != EMPTY_QUORUM && twin_has_enough_voters(s, &b->config, live & b->write_set);
+}
+
+/* If only an operator replaces the leader, nobody fills the others while it is down. */
+static bool fills_now(const struct shard_facts *s, const struct basis *b, set live)
+{
+	if (s->sem->has_leader && s->sem->leader_falls_back && !has(live, b->leader) &&
+	    twin_quorums_of(s, false)->ack_rule != ACK_INSYNC)
+		return false;
+	return twin_fills_others(s, b, live)
+	       && (!s->sem->has_leader || s->sem->failover != FAILOVER_OPERATOR || has(live, b->leader));
+}
+
+/* Returns the replicas that were in sync before the step, those drained in it included. */
+static set last_in_sync(const struct shard_facts *s, const struct shard_condition *g)
+{
+	struct config then = g->now.config;
+
+	then.electorate = g->now.electorate_then;
+	return g->now.write_set & twin_electorate(s, &then);
+}
+
+static bool last_set_is_replaced(const struct shard_facts *s, const struct shard_condition *g, const struct scene *sc)
+{
+	set last = last_in_sync(s, g);
+
+	return last && !(last & ~(g->empty & sc->up & ~g->stopped));
+}
+
+/* With restart: clean, replaced replicas wait if none is up that was in sync, unless all of those were replaced. */
+static bool replaced_would_wait(const struct shard_facts *s, const struct shard_condition *g, const struct scene *sc)
+{
+	set last = last_in_sync(s, g);
+
+	return s->sem->restart == RESTART_CLEAN && !s->sem->unclean && last && !(last & sc->up & ~g->empty & ~g->stopped)
+	       && !last_set_is_replaced(s, g, sc);
+}
+
+/*
+ * Lets replaced replicas vote if writes would stop otherwise. With empty: votes, they can also
+ * lead, and with restart: clean if all that were in sync before the step were replaced. Returns
+ * whether this overwrites the data of other replicas. Changes `g`, `sc` and `v` if it helps.
+ */
+static bool vote_without_data(const struct shard_facts *s, struct shard_condition *g, struct scene *sc, struct view *v,
+                              uint32_t step)
+{
+	set blank = sc->fillable & twin_electorate(s, &g->now.config);
+	struct shard_condition next = *g;
+	struct scene then = *sc;
+	struct view seen;
+	bool leads = s->sem->empty == EMPTY_VOTES || (s->sem->restart == RESTART_CLEAN && last_set_is_replaced(s, g, sc));
+	bool counts = leads || !waits_for_data(s->sem) || fills_now(s, &g->now, v->r.sight.live);
+
+	if (!counts || twin_keeps_members(s, &v->r.sight.left) || g->nrivals || !blank || v->r.stuck
+	    || twin_can_write(s, &v->r, &g->now.config, g->now.write_set) != ANSWER_NO)
+		return false;
+	count_as_live(s, &then, blank);
+	next.now.write_set &= ~blank;
+	for (uint32_t i = 0; i < s->n && s->sem->has_leader && leads; i++)
+		if (has(blank & in_role(&next.now.config, ROLE_VOTER), i) && elected_without_data(s, &next.now, &then, i)) {
+			overwrite_others(s, &then, &next.now, i, step);
+			*g = next;
+			*sc = then;
+			*v = (struct view){i, rules_of(s, &next.now, twin_quorums_of(s, next.now.fallback), &then.from[i], false)};
+			return true;
+		}
+	seen = view_of(s, &then, &next.now, g->stuck);
+	if (twin_can_write(s, &seen.r, &next.now.config, next.now.write_set) == ANSWER_NO)
+		return false;
+	*g = next;
+	*sc = then;
+	*v = seen;
+	return false;
+}
+
+/* Returns the level of the smallest domain that contains both. */
+static unsigned depth_shared(const struct model *m, domain_id a, domain_id b)
+{
+	while (!domain_contains(m, a, b))
+		a = m->domains[a].parent;
+	return m->domains[a].level;
+}
+
+/* Returns the live standby with the smallest common domain, or NOBODY. The first one wins a tie. */
+static uint32_t nearest_standby(const struct shard_facts *s, const struct config *c, set live, uint32_t seat)
+{
+	set standbys = live & in_role(c, ROLE_STANDBY);
+	uint32_t found = NOBODY;
+	unsigned deepest = 0;
+
+	for (uint32_t i = 0; i < s->n && s->sem->failover == FAILOVER_SHARD; i++)
+		if (stand_of(s, i).shard != NOBODY)
+			standbys &= ~only(i);
+
+	for (uint32_t i = 0; i < s->n; i++) {
+		unsigned depth = has(standbys, i) ? depth_shared(s->m, s->places[i], s->places[seat]) : 0;
+
+		if (has(standbys, i) && (found == NOBODY || depth > deepest)) {
+			found = i;
+			deepest = depth;
+		}
+	}
+	return found;
+}
+
+/* Returns the first standby of the voter's own shard that has followed it, in the order of that shard. */
+static uint32_t own_standby(const struct shard_facts *s, const struct config *c, set following, uint32_t seat)
+{
+	uint32_t found = NOBODY;
+
+	for (uint32_t i = 0; i < s->n; i++)
+		if (has(following & in_role(c, ROLE_STANDBY), i) && stand_of(s, i).shard == stand_of(s, seat).shard
+		    && (found == NOBODY || stand_of(s, i).position < stand_of(s, found).position))
+			found = i;
+	return found;
+}
+
+/*
+ * Replaces all voters that are down: with failover: refill by the first standby, with failover: shard
+ * by one of their own shard, otherwise by the nearest one.
+ */
+static void replace_failed_voters(const struct shard_facts *s, struct basis *b, set live)
+{
+	struct config *c = &b->config;
+	set seats = in_role(c, ROLE_VOTER) & ~live;
+
+	for (uint32_t i = 0; i < s->n; i++) {
+		set standbys = live & in_role(c, ROLE_STANDBY);
+		uint32_t taker = NOBODY;
+
+		if (!has(seats, i) || !standbys)
+			continue;
+		if (s->sem->failover == FAILOVER_REFILL)
+			taker = first_of(standbys);
+		else if (s->sem->failover == FAILOVER_SHARD && stand_of(s, i).shard != NOBODY)
+			taker = own_standby(s, c, live & b->followers, i);
+		else
+			taker = nearest_standby(s, c, live, i);
+		if (taker != NOBODY)
+			take_seat(c, taker, i);
+	}
+}
+
+/*
+ * The electorate becomes the live voting replicas. Previous members that are down stay as needed to
+ * reach `floor`.
+ */
+static set next_electorate(const struct shard_facts *s, const struct config *c, set live)
+{
+	set next = live & members_with(c, VOTES), before = c->electorate & members_with(c, VOTES) & ~live;
+
+	for (uint32_t i = 0; i < s->n && size_of(next) < s->sem->floor; i++)
+		if (has(before, i))
+			next |= only(i);
+	return next;
+}
+
+/*
+ * Updates the in-sync replicas after a step with writes. All live replicas catch up, and empty ones
+ * are filled, if enough voters with data are up. Otherwise, nothing changes.
+ */
+bool twin_settle(const struct shard_facts *s, struct basis *b, const struct scene *sc, const struct sight *sight,
+                 bool promoted)
+{
+	bool closed = twin_keeps_members(s, &sight->left);
+	set live = sight->live, blank = closed ? 0 : live & sc->blank;
+	set filled = live | (((closed ? 0 : sc->fillable) | sc->joining) & sight->reach);
+	/* with coordinator: both, a replica that was out of sync stays so without the dependencies */
+	set in_sync, current = closed && s->sem->coordinator >= COORDINATOR_BOTH ? b->write_set : ~(set)0;
+
+	b->live = live;
+	if (!twin_has_enough_voters(s, &b->config, live & (promoted || writes_by_itself(s) ? ~(set)0 : b->write_set)))
+		return false;
+	/* voters are replaced in each such step, unless the shard is frozen */
+	if (refills_seats(s->sem) && !is_frozen(s, sight))
+		replace_failed_voters(s, b, live);
+	b->live = filled;
+	b->filled = (filled & ~live) | blank;
+	b->config.electorate = next_electorate(s, &b->config, filled);
+	in_sync = filled & members_with(&b->config, ACKNOWLEDGES) & current;
+	/* with catch_up: new, those that return stay out of sync, unless all would be */
+	if (s->sem->keeps_gaps && s->sem->min_fragments && in_sync & b->write_set & voters(&b->config))
+		in_sync &= b->write_set;
+	b->write_set = in_sync;
+	b->followers = next_followers(s, b, filled);
+	b->old &= ~(b->write_set | b->followers);
+	return true;
+}
+
+/* Updates the in-sync replicas after a step without writes. */
+static void fill_without_writes(const struct shard_facts *s, struct basis *b, const struct scene *sc,
+                                const struct sight *sight)
+{
+	set current;
+
+	if (is_frozen(s, sight) || s->sem->keeps_gaps || twin_keeps_members(s, &sight->left)
+	    || !fills_now(s, b, sight->live))
+		return;
+	b->filled = (sc->fillable | sc->joining) & sight->reach;
+	current = (sight->live | b->filled) & members_with(&b->config, ACKNOWLEDGES) & twin_electorate(s, &b->config);
+	b->write_set |= current;
+	b->old &= ~current;
+}
+
+/* Fallback mode ends when the normal expressions allow writes again, also with replicas that were filled. */
+static void leave_fallback(const struct shard_facts *s, struct basis *b, const struct rules *r)
+{
+	struct rules own = *r;
+
+	own.q = twin_quorums_of(s, false);
+	own.sight.live = b->live | b->filled;
+	if (b->fallback && twin_can_write(s, &own, &b->config, b->write_set) != ANSWER_NO)
+		b->fallback = false;
+}
+
+/* ---- a step in progress ---- */
+
+struct judging {
+	const struct shard_step_input *t;
+	const struct shard_facts *s;
+	struct scene sc;
+	struct basis before;  /* as the step found it */
+	struct basis decided; /* after an accept, which doesn't count as a promotion for the RTO */
+	struct basis verdict; /* after the evaluation, with the new leader, but before replicas catch up */
+	struct view v;
+	struct answers answers;
+	set killed;           /* present before the step, but not after it */
+	set served;           /* up before the step */
+	bool accepted, unclean, restored, overwritten;
+	bool started_empty;   /* an operator started it without data */
+	bool lowered;         /* an operator lowered the quorum */
+	bool minority;        /* an operator forced too few voters to continue */
+	bool leads_empty;     /* the leader returned with an empty disk and leads on */
+	bool elsewhere;       /* an operator promotes a replica that the reported side can't reach */
+	bool elected_early;   /* the votes elected a leader, but writes wait for something else */
+	bool had_lost_quorum; /* before the step */
+	bool was_stuck;       /* before the step, because a dependency froze it */
+	bool lost_title;      /* the leader was removed */
+	bool fallback_ended;  /* the leader that had the fallback mode in memory stopped or restarted */
+	bool handed_over;     /* the new leader has the last writes of a drained one, or else any member */
+	set started;          /* were down before the step, or restarted in it */
+	set stayed;           /* after_crash: rejoins; have not failed since they were in sync */
+	bool cold;            /* no member is up both before and after the step */
+	bool united;          /* there was no split brain before the step */
+	bool outrun;          /* the old leader failed and is back, but another one leads */
+	struct basis found;   /* before the step */
+	struct verdict data;
+};
+
+static struct sight *sight_of(struct judging *h)
+{
+	return &h->sc.from[h->v.viewer];
+}
+
+/* Returns replicas that are up but unreachable or paused. Drained ones aren't included. */
+static set cut_off(const struct judging *h)
+{
+	return (h->sc.live & ~h->sc.from[h->v.viewer].reach) | h->sc.paused;
+}
+
+/* ---- RTO ---- */
+
+static duration sum(duration a, duration b, duration c)
+{
+	return duration_add(duration_add(a, b), c);
+}
+
+/* Returns whether the old leader was drained and could tell the others. */
+static bool leader_left_in_order(const struct judging *h)
+{
+	set had_data = h->sc.present | (h->s->sem->flush == DURATION_NONE ? h->served : 0);
+
+	return has(h->sc.drained & had_data & h->sc.from[h->v.viewer].reach & ~h->sc.paused, h->decided.leader);
+}
+
+/* Returns replicas that stopped in this step because a dependency in their domain failed. */
+static set stopped(const struct judging *h)
+{
+	return h->served & h->sc.unserved;
+}
+
+/* Returns the in-sync replicas whose failure has to be detected. */
+static set stopped_without_notice(const struct judging *h, const struct basis *settled)
+{
+	set back = h->s->sem->crashes_count ? h->t->rebooted : 0;
+
+	return h->verdict.write_set
+	       & (back | h->killed | stopped(h) | (cut_off(h) & ~settled->write_set) | (h->was_stuck ? ~h->sc.live : 0));
+}
+
+/* With ack: insync or confirm: chosen, writes wait until that is done. */
+static set waited_for(const struct judging *h, const struct basis *settled)
+{
+	return h->v.r.q->ack_rule == ACK_INSYNC || h->s->sem->confirm == CONFIRM_CHOSEN ? stopped_without_notice(h, settled) : 0;
+}
+
+/*
+ * Returns how long it takes to detect these replicas. Those that the coordinator still reaches are only slow: it is a
+ * dependency with freeze, or it is where both sides meet.
+ */
+static duration time_to_detect(const struct judging *h, set waited, duration if_down)
+{
+	const struct sight *own = &h->sc.from[h->v.viewer];
+	set slow = waited & h->sc.live & ~own->reach & (has_coordinator(h->s) ? ~(set)0 : own->meets);
+
+	for (uint32_t i = 0; i < h->s->n; i++)
+		if (h->sc.from[i].left.frozen)
+			slow &= ~only(i);
+	if (!(waited & ~slow))
+		return h->s->sem->detect_slow;
+	return duration_max(if_down, slow ? h->s->sem->detect_slow : 0);
+}
+
+/* With rejoin: late, writes wait for replicas that started, if the others are no quorum. */
+static bool waits_for_started(const struct judging *h)
+{
+	struct rules others = {h->v.r.q, h->v.r.sight, false, false, h->v.r.followers};
+
+	others.sight.left = (struct dependency_limits){.no_writes = false};
+	others.sight.live &= ~h->started;
+	return (h->s->sem->rejoin == REJOIN_LATE
+	        || (h->s->sem->rejoin == REJOIN_LATE_VOTE && h->verdict.leader != h->decided.leader))
+	       && twin_can_write(h->s, &others, &h->verdict.config, h->verdict.write_set) == ANSWER_NO;
+}
+
+static duration rto_with_leader(const struct judging *h, const struct basis *settled)
+{
+	const struct semantics *sem = h->s->sem;
+	uint32_t old = h->decided.leader;
+
+	if (h->lost_title)
+		return sum(sem->detect, sem->elect, sem->reroute);
+	if (waits_for_started(h))
+		return sum(sem->detect, sem->elect, h->verdict.leader == old ? 0 : sem->reroute);
+	/* without a new leader, only in-sync replicas can delay writes */
+	if (h->verdict.leader == old) {
+		if (sem->crashes_count && has(h->t->rebooted, old))
+			return duration_add(sem->detect, sem->elect);
+		bool elected = twin_elects(h->s) && has(h->t->rebooted, old);
+		if (!waited_for(h, settled))
+			return elected ? sem->elect : 0;
+		/* the leader chooses another member to confirm */
+		return duration_add(time_to_detect(h, waited_for(h, settled), sem->detect_member),
+		                    elected || sem->confirm == CONFIRM_CHOSEN ? sem->elect : 0);
+	}
+	if (!leader_left_in_order(h) || sem->handover == HANDOVER_NONE)
+		return sum(sem->detect,
+		           sem->elect || twin_elects(h->s) || sem->failover != FAILOVER_AUTO ? sem->elect :
+		                                                                               sem->promote,
+		           sem->reroute);
+	/* the new leader waits for other members, as the old one would have */
+	set waited = waited_for(h, settled);
+	bool announced = sem->handover == HANDOVER_ANNOUNCED;
+	duration moving = announced ? sem->reroute : hands_over_first(sem) ? sem->switchover : 0;
+	return sum(waited ? time_to_detect(h, waited, sem->detect_member) : 0,
+	           announced || (waited && sem->confirm == CONFIRM_CHOSEN) ? sem->elect : 0, moving);
+}
+
+/* The others have known for long that they lost their quorum, so they only elect a leader. */
+static duration rto_with_quorum_again(const struct judging *h)
+{
+	const struct semantics *sem = h->s->sem;
+	bool started = h->started & h->v.r.sight.live & twin_electorate(h->s, &h->verdict.config);
+
+	if (!sem->has_leader)
+		return 0;
+	/* members that were only separated look for each other less often */
+	return duration_add(started ? sem->elect : sem->elect_after_cut,
+	                    h->verdict.leader == h->decided.leader ? 0 : sem->reroute);
+}
+
+/*
+ * Includes the time for detection, unless all replaced voters were drained or already out of sync.
+ * A drained leader can hand over before it stops, or without a word.
+ */
+static duration rto_promoted(const struct judging *h)
+{
+	const struct semantics *sem = h->s->sem;
+	set unseated = in_role(&h->decided.config, ROLE_VOTER) & ~in_role(&h->verdict.config, ROLE_VOTER);
+	/* unreachable in-sync replicas must be detected, even if they are drained */
+	set silent = ~h->sc.from[h->v.viewer].reach | h->sc.paused;
+	set noticed = ~h->sc.present | h->sc.unserved | (h->decided.write_set & silent);
+	bool left = sem->has_leader && h->verdict.leader != h->decided.leader && leader_left_in_order(h);
+	set waited = (unseated & noticed) | (left && sem->handover == HANDOVER_NONE ? only(h->decided.leader) : 0);
+
+	if (left && !waited && hands_over_first(sem))
+		return sem->switchover;
+	return sum(waited ? time_to_detect(h, waited, sem->detect) : 0, sem->promote, sem->reroute);
+}
+
+/* The time of an operator is added in twin.c. */
+static duration rto_stopped(const struct judging *h)
+{
+	const struct semantics *sem = h->s->sem;
+
+	if (!sem->min_fragments && !h->sc.present)
+		return sem->recreate;
+	return h->data.data == DATA_BACKUP ? sum(sem->detect, sem->restore, sem->reroute) : DURATION_NONE;
+}
+
+/* Returns the members that clients of a shard without a leader still try to use. */
+static set silently_gone(const struct judging *h, const struct basis *settled)
+{
+	set gone = h->killed | stopped(h);
+
+	if (h->s->sem->handover != HANDOVER_NONE)
+		return gone;
+	gone |= h->sc.live & ~h->sc.from[h->v.viewer].reach & h->verdict.write_set & ~settled->write_set;
+	return gone | (h->served & h->sc.drained);
+}
+
+static duration rto_going_on(const struct judging *h, const struct basis *settled)
+{
+	const struct semantics *sem = h->s->sem;
+	set noticed;
+
+	if (h->unclean)
+		return sum(sem->detect, sem->elect, sem->reroute);
+	if (h->answers.promoted)
+		return rto_promoted(h);
+	if (h->had_lost_quorum && !h->accepted)
+		return rto_with_quorum_again(h);
+	if (sem->has_leader)
+		return rto_with_leader(h, settled);
+	/* without a leader, failed voters matter, members that writes wait for, and arbiters of a component */
+	duration reroute = (silently_gone(h, settled) | stopped_without_notice(h, settled)) & voters(&h->verdict.config) ? sem->reroute : 0;
+	if (waited_for(h, settled))
+		return duration_add(time_to_detect(h, waited_for(h, settled), sem->detect_member), reroute);
+	noticed = silently_gone(h, settled) & voters(&h->verdict.config);
+	if (sem->restart == RESTART_COMPONENT || sem->blames)
+		noticed |= silently_gone(h, settled) & twin_electorate(h->s, &h->verdict.config);
+	return noticed ? duration_add(sem->detect, reroute) : 0;
+}
+
+static duration rto_of_recovery(const struct judging *h, const struct basis *settled)
+{
+	const struct semantics *sem = h->s->sem;
+	duration rto;
+
+	if (h->restored)
+		return sum(sem->detect, sem->restore, sem->reroute);
+	if (h->answers.writes == ANSWER_NO)
+		return rto_stopped(h);
+	rto = rto_going_on(h, settled);
+	/* entering fallback mode takes additional time */
+	return h->answers.fallback && !h->lowered && (!h->before.fallback || h->fallback_ended) ?
+	           duration_add(sem->fallback_after, rto) :
+	           rto;
+}
+
+/* Returns the RTO without the time that dependencies need. */
+static duration rto_of(const struct judging *h, const struct basis *settled)
+{
+	bool resumes = h->answers.writes != ANSWER_NO && !h->found.wrote && h->t->step;
+	duration cold_start = h->cold && h->answers.writes != ANSWER_NO ? h->s->sem->cold_start : 0;
+
+	return duration_add(duration_max(rto_of_recovery(h, settled), resumes ? h->s->sem->resume : 0), cold_start);
+}
+
+/* Returns whether the RTO would be longer if failures were detected later. */
+static bool has_detected(const struct judging *h, const struct basis *settled)
+{
+	struct semantics late = *h->s->sem;
+	struct shard_facts s = *h->s;
+	struct judging then = *h;
+
+	late.detect = duration_add(late.detect, 1);
+	late.detect_member = duration_add(late.detect_member, 1);
+	late.detect_slow = duration_add(late.detect_slow, 1);
+	s.sem = &late;
+	then.s = &s;
+	return rto_of(&then, settled) != rto_of(h, settled);
+}
+
+/* ---- fallback mode in the memory of the leader ---- */
+
+/* Ends the mode if the leader is down or was restarted. Returns whether that is so. */
+static bool end_fallback_of_leader(const struct shard_facts *s, struct basis *b, set live, set restarted)
+{
+	if (!s->sem->fallback_ends || !s->sem->has_leader || !b->fallback || has(live & ~restarted, b->leader))
+		return false;
+	b->fallback = false;
+	return true;
+}
+
+/* ---- what members lack after they return ---- */
+
+static void list_holders(const struct shard_facts *s, struct shard_condition *g)
+{
+	g->nholders = 0;
+	for (uint32_t i = 0; i < g->nremembered && s->sem->returns_without == WITHOUT_WRITES; i++)
+		g->holders[g->nholders++] = voters(&g->remembered[i].config) & ~gap_of(s, &g->remembered[i], g->empty);
+}
+
+/* Reads need enough holders of all writes that aren't lost. Stale ones may need a member that had a leader. */
+static enum answer limited_by_returns(const struct shard_facts *s, const struct shard_condition *g, const struct config *c,
+                                      set live, struct answers a)
+{
+	for (uint32_t i = 0; i < g->nholders && a.reads != ANSWER_NO; i++)
+		if (size_of(g->holders[i]) >= s->sem->min_fragments && size_of(g->holders[i] & live) < s->sem->min_fragments)
+			a.reads = serves_stale(s->sem) ? ANSWER_STALE : ANSWER_NO;
+	if (s->sem->stale == STALE_SYNCED && a.reads == ANSWER_STALE && a.writes == ANSWER_NO
+	    && !(live & members_with(c, IS_COPY) & ~g->unsynced))
+		return ANSWER_NO;
+	return a.reads;
+}
+
+/* With restart: admitted, copies that only wait for the others serve stale reads. */
+static bool answers_while_waiting(const struct judging *h, const struct shard_condition *g)
+{
+	set waiting = (g->waiting | g->behind) & ~g->empty & ~g->starting & ~h->sc.unserved;
+
+	return h->s->sem->restart == RESTART_ADMITTED && h->s->sem->stale == STALE_SERVE && !h->v.r.sight.left.no_reads
+	       && waiting & members_with(&g->now.config, IS_COPY);
+}
+
+/* After writes on too few replicas to rebuild the data, no more than these stay in sync. */
+static void open_gap_below_rebuild(const struct judging *h, struct basis *b)
+{
+	set down = voters(&b->config) & ~h->v.r.sight.live & ~b->filled;
+
+	for (uint32_t i = 0; i < h->s->n && h->s->sem->returns_without == WITHOUT_WRITES && h->s->sem->min_fragments; i++)
+		if (has(down, i) && size_of(b->write_set & voters(&b->config)) > h->s->sem->min_fragments)
+			b->write_set &= ~only(i);
+}
+
+/* Closes the gaps of replaced members, and of all after a repair. Returns those that are up and still have one. */
+static set close_gaps(const struct judging *h, struct shard_condition *g)
+{
+	set live = h->v.r.sight.live, settled = live | g->now.filled, open = 0;
+	set given = h->t->completes ? settled : g->now.filled | (live & h->sc.blank);
+
+	for (uint32_t i = 0; i < g->nremembered; i++) {
+		struct basis *b = &g->remembered[i];
+		set gap = gap_of(h->s, b, 0), closed = gap & given;
+
+		if (!gap || evaluate_if_moved(h->s, b, (struct remains){g->present, live, 0, 0}).data != DATA_SAFE)
+			continue;
+		if (size_of(voters(&b->config) & ~gap & live & ~h->sc.blank) < h->s->sem->min_fragments)
+			closed = 0;
+		b->old &= ~(closed & ~b->write_set);
+		b->write_set |= closed;
+		b->gone &= ~closed;
+		open |= gap & ~closed & settled;
+	}
+	return open;
+}
+
+/* ---- status ---- */
+
+static struct outcome served_in(const struct shard_step_input *t, const struct shard_condition *settled,
+                                struct scene *sc, set failed)
+{
+	struct shard_condition g = *settled;
+	struct view v;
+	struct answers a, unclean;
+	set behind = twin_members_behind(t->s, &g, sc);
+
+	sc->live &= ~behind;
+	sc->standing &= ~behind;
+	for (uint32_t i = 0; i < t->s->n; i++)
+		sc->from[i].live &= ~behind;
+	for (uint32_t i = 0; i <= g.nrivals; i++)
+		(i ? &g.rivals[i - 1] : &g.now)->config.no_ties = false;
+	g.now.electorate_then = g.now.config.electorate;
+
+	twin_pause(t->s, &g, sc);
+	if (g.nrivals)
+		end_split(t, &g, sc);
+	(void)end_fallback_of_leader(t->s, &g.now, sc->live, 0);
+	v = view_of(t->s, sc, &g.now, g.stuck);
+	if (replaced_would_wait(t->s, &g, sc))
+		sc->fillable = 0;
+	(void)vote_without_data(t->s, &g, sc, &v, 0);
+	a = evaluate_answers(t->s, &g.now, &v.r);
+	if (a.writes == ANSWER_NO && elect_unclean_leader(t->s, sc, &g.now, &v, g.stuck, 0, &unclean))
+		a = unclean;
+	if (t->s->sem->flush == DURATION_NONE) /* data in memory goes with its member */
+		g.empty |= failed;
+	list_holders(t->s, &g);
+	a.reads = limited_by_returns(t->s, &g, &g.now.config, v.r.sight.live, a);
+	struct outcome o = {.writes = (uint8_t)a.writes, .reads = (uint8_t)a.reads};
+
+	twin_find_unserved(t->s, v.r.q, &g.now.config, v.r.sight.live, &o);
+	return o;
+}
+
+/* Returns the worst that the failure of one of the replicas in `seen` would do. */
+static enum spare spare_in(const struct shard_step_input *t, const struct shard_condition *g,
+                           const struct scene *sc, set seen)
+{
+	struct scene unchanged = *sc;
+	const struct outcome now = served_in(t, g, &unchanged, 0);
+	enum spare spare = SPARE_FOR_ALL;
+
+	for (uint32_t i = 0; i < t->s->n; i++) {
+		struct scene then = *sc;
+
+		if (!has(seen, i))
+			continue;
+		then.up &= ~only(i);
+		then.live &= ~only(i);
+		then.standing &= ~only(i);
+		for (uint32_t k = 0; k < t->s->n; k++)
+			then.from[k].live &= ~only(i);
+		const struct outcome o = served_in(t, g, &then, only(i));
+
+		if (o.writes == ANSWER_NO || !is_yes_or_partial(o.reads))
+			return SPARE_NONE;
+		if (loses_clients(TARGET_WRITES, &now, &o) || loses_clients(TARGET_READS, &now, &o))
+			spare = SPARE_FOR_SOME;
+	}
+	return spare;
+}
+
+static bool is_less_than_at_the_start(const struct shard_condition *g, struct answers a)
+{
+	return (a.writes == ANSWER_PARTIAL && g->writes_at_start == ANSWER_YES)
+	       || (a.reads == ANSWER_PARTIAL && g->reads_at_start == ANSWER_YES);
+}
+
+/* `settled` is the scene after empty replicas were filled. */
+static enum status status_of(const struct judging *h, const struct shard_condition *g, const struct scene *settled)
+{
+	struct answers a = h->answers;
+
+	if (g->outcome.split)
+		return STATUS_SPLIT;
+	if (a.writes == ANSWER_NO)
+		return a.reads == ANSWER_NO ? STATUS_DOWN : a.reads == ANSWER_STALE ? STATUS_STALE : STATUS_READ_ONLY;
+	if (!is_yes_or_partial((uint8_t)a.reads))
+		return STATUS_WRITE_ONLY;
+	if (h->v.r.sight.live == only(h->s->n) - 1 && !g->outcome.incomplete)
+		return is_less_than_at_the_start(g, a) ? STATUS_DEGRADED : STATUS_OK;
+	/* shards that a single failure could stop from the start are only degraded */
+	if (g->spare_at_start != SPARE_NONE &&
+	    spare_in(h->t, g, settled, settled->from[h->v.viewer].live & ~h->sc.paused) > g->spare_at_start)
+		return STATUS_AT_RISK;
+	return STATUS_DEGRADED;
+}
+
+/* ---- availability for dependent services ---- */
+
+static void keep_best(uint8_t *best, enum answer a)
+{
+	if (a < *best)
+		*best = (uint8_t)a;
+}
+
+/*
+ * Returns the replicas that can answer other services: in-sync voters, or any voting replica with
+ * rebuild: 0. If there is none, these are the live copies, or any live replica.
+ */
+static set answering_members(const struct search *f, const struct basis *settled)
+{
+	const struct config *c = &f->b->config;
+	set candidates =
+		f->sc->live & (f->s->sem->min_fragments ? in_role(c, ROLE_VOTER) & settled->write_set : members_with(c, VOTES));
+	set copies = f->sc->live & members_with(c, IS_COPY);
+
+	return candidates ? candidates : copies ? copies : f->sc->live;
+}
+
+/*
+ * Stores whether each replica of a side accepts writes and reads, for dependent services. Other
+ * live copies can serve stale reads.
+ */
+void twin_store_availability(const struct search *f, struct shard_condition *g, bool promoted,
+                             const struct basis *settled)
+{
+	const struct config *c = &f->b->config;
+	set copies = f->sc->live & members_with(c, IS_COPY), may = answering_members(f, settled);
+
+	for (uint32_t i = 0; i < f->s->n; i++) {
+		struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
+		struct answers a = {
+			.writes = promoted ? twin_can_write_promoted(f->s, &r, c) : twin_can_write(f->s, &r, c, f->b->write_set),
+			.reads = can_read(f->s, &r, c, f->b->write_set, promoted)};
+		enum answer reads = limited_by_returns(f->s, g, c, r.sight.live, a);
+
+		if (has(may, i))
+			keep_best(&g->writes_by[i], a.writes);
+		if (has(may, i))
+			keep_best(&g->reads_by[i], reads);
+		else if (has(copies & ~g->unsynced, i) && serves_stale(f->s->sem) && reads != ANSWER_NO)
+			keep_best(&g->reads_by[i], ANSWER_STALE);
+	}
+}
+
+/* ---- steps ---- */
+
+/*
+ * Returns the replicas that lack unflushed writes after these were killed. All replicas lack them if
+ * they were only in the memory of the leader, or if a restarted leader continues without an
+ * election, because the others copy its loss.
+ */
+static set without_unflushed_writes(const struct shard_facts *s, const struct basis *b, set killed, set restarted)
+{
+	bool only_leader = s->sem->unflushed == UNFLUSHED_LEADER && s->sem->has_leader;
+
+	if ((only_leader && has(killed, b->leader))
+	    || (s->sem->has_leader && !twin_elects(s) && has(restarted, b->leader)))
+		return ~(set)0;
+	return only_leader ? 0 : killed;
+}
+
+/* A replica that is killed while it runs loses writes that weren't flushed. */
+static void lose_unflushed_writes(const struct shard_facts *s, struct shard_condition *g, set killed, set restarted)
+{
+	if (!s->sem->flush)
+		return;
+	g->now.old |= without_unflushed_writes(s, &g->now, killed, restarted);
+	for (uint32_t i = 0; i < g->nrivals; i++)
+		g->rivals[i].old |= without_unflushed_writes(s, &g->rivals[i], killed, restarted);
+	/* remembered losses can't be recovered from these replicas */
+	for (uint32_t i = 0; i < g->nremembered; i++)
+		g->remembered[i].old |= without_unflushed_writes(s, &g->remembered[i], killed, restarted);
+}
+
+/*
+ * Drained voting replicas leave the electorate first, in the order of the file, but only down to
+ * `floor`. With electorate: settled, they count until the shard has settled without them.
+ */
+static void leave_electorate(const struct shard_facts *s, struct basis *b, set leaving)
+{
+	uint32_t floor = s->sem->electorate == ELECTORATE_LEAVING ? 1 : s->sem->floor;
+
+	if (!b->wrote || s->sem->electorate == ELECTORATE_SETTLED)
+		return;
+	leaving &= b->live & members_with(&b->config, VOTES) & b->config.electorate;
+	for (uint32_t i = 0; i < s->n && size_of(b->config.electorate) > floor; i++)
+		if (has(leaving, i))
+			b->config.electorate &= ~only(i);
+}
+
+static void begin_step(const struct shard_facts *s, struct shard_condition *g, set drained, set up)
+{
+	for (uint32_t i = 0; i <= g->nrivals; i++) {
+		struct basis *b = i ? &g->rivals[i - 1] : &g->now;
+
+		b->config.no_ties = g->lost_quorum;
+		if (s->sem->failover == FAILOVER_SHARD)
+			b->followers &= up;
+
+		b->electorate_then = b->config.electorate;
+		b->filled = 0;
+		leave_electorate(s, b, drained & ~g->down & g->serving);
+	}
+}
+
+/*
+ * Returns whether writes would stop even with all dependencies available, and a promotion or
+ * fallback doesn't help.
+ */
+static bool would_stop_with_needs_met(const struct shard_step_input *t, const struct shard_condition *g, set paused)
+{
+	const struct shard_facts *s = t->s;
+	struct scene sc = scene_of(s, t->w, g, ALL_MET);
+	struct basis b = g->now;
+	struct rules r;
+
+	sc.live &= ~paused;
+	for (uint32_t i = 0; i < s->n; i++)
+		sc.from[i].live &= ~paused;
+	r = rules_of(s, &b, twin_quorums_of(s, b.fallback), &sc.from[viewer_of(s, &sc, &b, false)], false);
+	r.stuck = false; /* an accept would help */
+	return evaluate_answers(s, &b, &r).writes == ANSWER_NO;
+}
+
+/*
+ * Restores voters, followers and witnesses from a backup, unless they are killed or drained.
+ * Returns false if writes don't need it, if there is no backup, or if too few replicas are up: to hold the data,
+ * or for writes if some of them still have data.
+ */
+static bool restore_backup(const struct shard_step_input *t, struct shard_condition *g, const struct scene *sc)
+{
+	const struct shard_condition before = *g;
+	struct basis *b = &g->now;
+	const struct config *c = &b->config;
+	set filled = sc->up & ~sc->paused & (voters(c) | in_role(c, ROLE_WITNESS));
+	uint32_t needed = twin_at_least_one(t->s->sem->min_fragments);
+
+	if (!would_stop_with_needs_met(t, g, sc->paused) || !(sc->present & in_role(c, ROLE_BACKUP)))
+		return false;
+	if (size_of(filled & members_with(c, HOLDS_DATA)) < needed) {
+		/* standbys that were replaced take the seats of voters that are down */
+		struct queue takers = {0}, seats = {0};
+
+		queue_members(&takers, sc->up & ~sc->paused & ~sc->unserved & g->empty & in_role(c, ROLE_STANDBY));
+		queue_members(&seats, ~sc->up & in_role(c, ROLE_VOTER));
+		b->config = with_seats_taken(c, &takers, &seats, takers.len < seats.len ? takers.len : seats.len);
+		filled = sc->up & ~sc->paused & (voters(c) | in_role(c, ROLE_WITNESS));
+	}
+	if (size_of(filled & members_with(c, HOLDS_DATA)) < needed) {
+		*g = before;
+		return false;
+	}
+	set overwritten = filled & sc->present & ~g->empty & members_with(c, HOLDS_DATA);
+
+	g->empty &= ~filled;
+	g->starting &= ~filled;
+	/* an operator has decided, so nobody waits any longer */
+	g->waiting = g->left = g->forgetful = g->older = g->ordered = 0;
+	g->behind = g->joining = g->blaming = g->blamed = 0;
+	b->write_set = filled;
+	b->followers = 0;
+	b->old &= ~filled;
+	if (overwritten && would_stop_with_needs_met(t, g, sc->paused)) {
+		*g = before;
+		return false;
+	}
+	/* the restored state replaces all remembered losses */
+	g->nremembered = 0;
+	g->stuck = false; /* a restore overrides a freezing dependency, like an accept */
+	g->final = twin_worst_of(g->final, (struct verdict){DATA_BACKUP, t->s->sem->backup_interval});
+	return true;
+}
+
+/* Selects the replica whose side is reported. */
+static void select_view(struct judging *h, struct shard_condition *g)
+{
+	h->v = view_of(h->s, &h->sc, &g->now, g->stuck);
+}
+
+/* Changes the leader at once and evaluates the shard from its side. */
+static void take_title(struct judging *h, struct shard_condition *g, set current)
+{
+	transfer_leadership(&g->now, current, h->v.r.sight.live, h->t->step);
+	select_view(h, g);
+}
+
+/* Starts paused replicas. */
+static bool accept_paused(struct judging *h, struct shard_condition *g, const struct scene *unpaused)
+{
+	struct shard_condition next = *g;
+	struct basis *b = &next.now;
+	struct view v;
+	struct rules by_hand;
+
+	if (!h->sc.paused || twin_can_write(h->s, &h->v.r, &g->now.config, g->now.write_set) != ANSWER_NO
+	    || h->v.r.sight.left.no_writes)
+		return false;
+	v = view_to_recover(h->s, unpaused, b, view_of(h->s, unpaused, b, false));
+	by_hand = unfrozen(&v.r);
+	if (!twin_fill_seats(h->s, &b->config, &by_hand))
+		return false;
+	/* members that paused would pause again if they missed others */
+	if (h->s->sem->pauses)
+		remove_votes(h->s, &b->config, v.r.sight.live);
+	if (!twin_has_enough_voters(h->s, &b->config, v.r.sight.live))
+		return false;
+	keep_live_members(h->s, b, v.r.sight.live);
+	next.paused = 0;
+	*g = next;
+	h->sc = *unpaused;
+	h->v = v;
+	return true;
+}
+
+/* Starts a shard without data if all of it is lost, and the system can do that. */
+static bool start_empty(struct judging *h, struct shard_condition *g)
+{
+	const struct shard_facts *s = h->s;
+	struct scene then = h->sc;
+	struct basis b = g->now;
+	struct rules by_hand;
+	struct view v;
+
+	if (!s->sem->starts_empty || !s->sem->min_fragments || h->restored || h->overwritten || g->nrivals
+	    || size_of(then.present & members_with(&b.config, IS_COPY)) >= twin_at_least_one(s->sem->min_fragments))
+		return false;
+	count_as_live(s, &then, then.blank | then.fillable);
+	v = view_to_recover(s, &then, &b, view_of(s, &then, &b, g->stuck));
+	by_hand = unfrozen(&v.r);
+	if (twin_keeps_members(s, &v.r.sight.left) || !twin_fill_seats(s, &b.config, &by_hand)
+	    || twin_can_write_promoted(s, &by_hand, &b.config) == ANSWER_NO)
+		return false;
+	keep_live_members(s, &b, v.r.sight.live);
+	g->now = b;
+	h->sc = then;
+	h->v = v;
+	return true;
+}
+
+/* Lowers the quorum if that alone brings writes back, and filling seats doesn't. */
+static bool lower_quorum(struct judging *h, struct shard_condition *g)
+{
+	struct rules lower = h->v.r, best = view_to_recover(h->s, &h->sc, &g->now, h->v).r;
+
+	lower.q = twin_quorums_of(h->s, true);
+	lower.sight.live &= g->running;
+	if (!can_lower_quorum(h->s->sem) || is_frozen(h->s, &lower.sight) ||
+	    recovery_helps(h->s, &g->now, &best) ||
+	    twin_can_write(h->s, &lower, &g->now.config, g->now.write_set) == ANSWER_NO)
+		return false;
+	h->v.r.q = lower.q;
+	g->now.fallback = true;
+	return true;
+}
+
+/*
+ * Runs after all other actions of the step, but before promotions. Earlier losses no longer stop
+ * the shard.
+ */
+static void force_recovery(struct judging *h, struct shard_condition *g, const struct scene *unpaused)
+{
+	set current = g->now.write_set;
+	set voters = in_role(&g->now.config, ROLE_VOTER), standbys = in_role(&g->now.config, ROLE_STANDBY);
+
+	h->elsewhere = !h->v.r.sight.left.no_writes
+	               && twin_can_write(h->s, &h->v.r, &g->now.config, current) != ANSWER_NO;
+	h->lowered = h->t->accept && !h->elsewhere && lower_quorum(h, g);
+	if (h->lowered)
+		return;
+	struct config old = g->now.config;
+	if (h->t->accept)
+		h->accepted = h->sc.paused ? accept_paused(h, g, unpaused) :
+		                             accept_loss(h->s, &h->sc, &g->now, &h->v);
+	h->minority = h->accepted && writes_need_majority(h->s->sem) && h->s->sem->min_fragments &&
+	              h->v.r.sight.live & voters && !has_votes(h->s, &h->v.r, &old);
+	if (!h->accepted && !h->elsewhere && !h->v.r.sight.left.no_writes)
+		h->accepted = h->started_empty = start_empty(h, g);
+	h->elsewhere &= h->t->accept;
+	if (!h->accepted)
+		return;
+	g->stuck = false;
+	/* without an election, the operator promotes an in-sync replica if there is one */
+	set able = h->v.r.sight.live & in_role(&g->now.config, ROLE_VOTER);
+	set preferred = able & voters ? voters : able & standbys ? standbys : able;
+
+	take_title(h, g, twin_elects(h->s) ? preferred : current);
+	h->v.r.stuck &= h->s->sem->frozen != FROZEN_FAILSAFE; /* an accept overrides that in its step */
+}
+
+/*
+ * Returns whether the votes elect another leader although writes wait for something else, such as a
+ * missing acknowledgment.
+ */
+static bool elects_early(const struct judging *h, const struct basis *b)
+{
+	set live = h->v.r.sight.live;
+	bool decided = h->s->sem->coordinator == COORDINATOR_DECIDES && h->s->sem->has_leader;
+
+	return h->answers.writes == ANSWER_NO && (twin_elects(h->s) || decided) && h->s->sem->failover != FAILOVER_OPERATOR
+	       && !has(live, b->leader) && !is_frozen(h->s, &h->v.r.sight) && (decided || has_votes(h->s, &h->v.r, &b->config))
+	       && live & b->write_set & in_role(&b->config, ROLE_VOTER)
+	       && size_of(live & b->write_set & voters(&b->config)) >= h->s->sem->min_fragments;
+}
+
+/* With after_crash: rejoins, the first member that stayed up leads instead of one that failed and is back. */
+static void prefer_members_that_stayed(struct judging *h, struct basis *b)
+{
+	set able = h->v.r.sight.live & in_role(&b->config, ROLE_VOTER) & b->write_set & h->stayed;
+	bool decided = h->accepted || h->unclean || h->overwritten || h->restored || h->answers.promoted;
+
+	if (!h->s->sem->crashes_count || !h->s->sem->has_leader || decided || !h->united || has(h->stayed, b->leader) || !able)
+		return;
+	b->leader = first_of(able);
+	b->chosen = h->t->step;
+	h->outrun = has(h->v.r.sight.live, h->before.leader);
+}
+
+/* Returns whether a partition separates replicas, or gives them different dependencies. */
+static bool sights_differ(const struct judging *h)
+{
+	const struct sight *from = h->sc.from;
+
+	for (uint32_t i = 0; i < h->s->n; i++)
+		if (size_of(from[i].reach) < h->s->n || memcmp(&from[i].left, &from[0].left, sizeof(from[0].left)) != 0)
+			return true;
+	return false;
+}
+
+static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
+{
+	struct basis *b = &g->now;
+	struct answers unclean;
+
+	h->answers = evaluate_answers(h->s, b, &h->v.r);
+	h->unclean = h->answers.writes == ANSWER_NO
+	             && elect_unclean_leader(h->s, &h->sc, b, &h->v, g->stuck, h->t->step, &unclean);
+	if (h->unclean) {
+		h->answers = unclean;
+		h->accepted = false; /* another side of a partition goes on */
+	}
+	b->fallback = h->answers.fallback;
+	h->elected_early = elects_early(h, b);
+	if (h->answers.writes == ANSWER_NO && !h->elected_early)
+		return;
+	/* writes were counted from the viewer */
+	if (h->s->sem->has_leader && h->answers.writes != ANSWER_NO && !h->accepted && !h->unclean && !h->overwritten
+	    && !h->restored && b->leader != h->v.viewer && sights_differ(h)
+	    && has(h->v.r.sight.live & b->write_set & in_role(&b->config, ROLE_VOTER), h->v.viewer)) {
+		b->leader = h->v.viewer;
+		b->chosen = h->t->step;
+	}
+	/* if no voter is in sync, a promoted standby that has followed comes first */
+	set able = h->v.r.sight.live & in_role(&b->config, ROLE_VOTER);
+	bool by_followers = h->answers.promoted && !(able & b->write_set) && able & b->followers;
+	transfer_leadership(b, by_followers ? only(first_of(able & b->followers)) : b->write_set, h->v.r.sight.live, h->t->step);
+	prefer_members_that_stayed(h, b);
+}
+
+/* Returns the in-sync replicas whose writes are lost because the shard continues without them. */
+static set find_lost_members(struct judging *h)
+{
+	/* unreachable, paused or stopped */
+	set gone = ~sight_of(h)->reach | h->sc.paused | (h->s->sem->has_leader ? stopped(h) : 0);
+
+	if (!h->s->sem->has_leader) {
+		/* members that agree on who is in sync overwrite the newer writes of those that come back */
+		bool agree = !writes_by_itself(h->s) && h->v.r.q->ack_rule == ACK_INSYNC;
+
+		return agree && !(h->before.write_set & ~h->sc.blank & h->v.r.sight.live) ? ~(set)0 : gone;
+	}
+	if (has(h->before.write_set & ~h->sc.blank, h->verdict.leader) || h->handed_over)
+		return gone;
+	/*
+	 * an elected leader gets missing writes from replicas that it reaches; others continue with
+	 * their own data
+	 */
+	return twin_elects(h->s) ? gone | ~h->v.r.sight.live : ~(set)0;
+}
+
+static struct remains remains_of(const struct judging *h, const struct shard_condition *g)
+{
+	return (struct remains){g->present, h->v.r.sight.live, 0, h->verdict.leader};
+}
+
+/* All data was overwritten, so only a backup is left. This is final. */
+static struct verdict evaluate_overwritten(const struct judging *h, struct shard_condition *g)
+{
+	bool backup = h->sc.present & in_role(&h->before.config, ROLE_BACKUP);
+
+	for (uint32_t i = 0; i < g->nremembered; i++) {
+		g->final = twin_worst_of(g->final, evaluate_data(h->s, &g->remembered[i], remains_of(h, g)));
+		g->if_moved = twin_worst_of(g->if_moved, evaluate_if_moved(h->s, &g->remembered[i], remains_of(h, g)));
+	}
+	g->nremembered = 0;
+	g->final = twin_worst_of(g->final, backup ? (struct verdict){DATA_BACKUP, h->s->sem->backup_interval}
+	                                          : (struct verdict){DATA_LOST, DURATION_NONE});
+	return g->final;
+}
+
+/* `then` has the sides before the step. */
+static void evaluate_loss(struct judging *h, struct shard_condition *g, struct basis *then)
+{
+	bool writes = h->answers.writes != ANSWER_NO || h->elected_early;
+	bool leads = h->s->sem->has_leader, by_hand = h->accepted || h->unclean;
+	/* a new leader or an accept continues without the missing replicas */
+	bool forsakes = by_hand || (leads && writes && h->verdict.leader != h->before.leader);
+	uint32_t old = h->before.leader;
+	bool wrote_alone = twin_quorums_of(h->s, h->before.fallback)->ack_rule == ACK_LEADER && h->verdict.leader != old;
+	set outrun = h->outrun || (wrote_alone && !has(h->sc.live & ~h->sc.blank, old)) ? only(old) : 0;
+	duration unnoticed = wrote_alone && has(h->sc.live & ~sight_of(h)->reach, old) ? h->s->sem->detect : 0;
+
+	h->handed_over = g->caught_up & h->sc.present & ~h->before.old & (forsakes ? only(h->verdict.leader) : ~(set)0);
+	then[0].handed_over = h->handed_over;
+	if (g->uncommitted && h->answers.writes != ANSWER_NO && (h->verdict.leader != old || has(h->started, old)))
+		g->final = twin_worst_of(g->final, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
+	g->if_moved = g->final_if_moved;
+	if (h->restored) {
+		h->data = g->final;
+		return;
+	}
+	if (h->overwritten || h->started_empty) {
+		h->data = evaluate_overwritten(h, g);
+		g->final_if_moved = g->if_moved;
+		return;
+	}
+	struct remains step = remains_of(h, g);
+	if (forsakes)
+		step.forsaken = find_lost_members(h) | outrun;
+	h->data = evaluate_all_data(h->s, g, then, step, unnoticed, h->minority,
+	                            by_hand || (leads && writes));
+}
+
+/*
+ * With blame: stale, a member that is no longer in sync marks those that weren't in sync before it.
+ * It keeps these marks until it is in sync again.
+ */
+static void update_blame(const struct judging *h, struct shard_condition *g)
+{
+	const struct basis *b = &h->found;
+	set left = b->write_set & ~g->now.write_set;
+	set behind = members_with(&b->config, ACKNOWLEDGES) & twin_electorate(h->s, &b->config) & ~b->write_set;
+
+	if (!h->s->sem->blames)
+		return;
+	g->blaming &= ~g->now.write_set;
+	if (left && behind) {
+		g->blaming |= left;
+		g->blamed |= behind;
+	}
+	if (!g->blaming)
+		g->blamed = 0;
+}
+
+static void settle_step(struct judging *h, struct shard_condition *g)
+{
+	struct basis before = h->before;
+	struct search f = {h->s, &h->sc, &before, h->v.r.q, g->stuck, h->t->step};
+	struct party judged = {h->v.viewer, h->answers.promoted, h->v.r.q, g->now, g->now};
+
+	before.write_set &= ~h->sc.blank;
+	g->now.live = h->v.r.sight.live;
+	g->now.wrote = h->answers.writes != ANSWER_NO;
+	if (h->answers.writes != ANSWER_NO) {
+		if (twin_settle(h->s, &g->now, &h->sc, sight_of(h), h->answers.promoted))
+			update_blame(h, g);
+	} else {
+		fill_without_writes(h->s, &g->now, &h->sc, sight_of(h));
+	}
+	if (h->answers.writes != ANSWER_NO)
+		open_gap_below_rebuild(h, &g->now);
+	if (h->leads_empty)
+		g->now.filled |= only(h->before.leader);
+	judged.settled = g->now;
+	if (h->answers.writes != ANSWER_NO)
+		g->unsynced &= ~(h->v.r.sight.live | g->now.filled);
+	g->outcome.incomplete = (uint16_t)size_of(h->s->sem->returns_without == WITHOUT_VOTE ? g->waiting | g->behind : close_gaps(h, g));
+	if (g->outcome.reads == ANSWER_NO && answers_while_waiting(h, g))
+		g->outcome.reads = ANSWER_STALE;
+	g->outcome.rto = rto_of(h, &g->now);
+	g->outcome.rto_parts = has_detected(h, &g->now) ? 1u << RTO_DETECT : 0; /* the twin needs no others */
+	memset(g->writes_by, ANSWER_NO, sizeof(g->writes_by));
+	memset(g->reads_by, ANSWER_NO, sizeof(g->reads_by));
+	twin_store_availability(&(struct search){h->s, &h->sc, &h->verdict, h->v.r.q, g->stuck, h->t->step}, g,
+	                        h->answers.promoted, &g->now);
+	for (uint32_t i = 0; i < g->nrivals; i++)
+		g->rivals[i].wrote = false;
+	if (h->answers.writes != ANSWER_NO)
+		find_split(&f, g, &before, judged, h->elsewhere);
+	leave_fallback(h->s, &g->now, &h->v.r);
+}
+
+/*
+ * Returns whether the shard would accept no writes even if all dependencies were available. An
+ * elected leader that is up and has the votes keeps them, whoever acknowledges writes.
+ */
+static bool has_lost_quorum(const struct judging *h, const struct shard_condition *g)
+{
+	struct rules r = {h->v.r.q, h->v.r.sight, false, false, h->v.r.followers};
+
+	r.sight.left = (struct dependency_limits){.no_writes = false};
+	if (twin_elects(h->s) && has(r.sight.live, g->now.leader) && has_votes(h->s, &r, &g->now.config))
+		return false;
+	return (twin_elects(h->s) || h->s->sem->restart == RESTART_COMPONENT) && h->answers.writes == ANSWER_NO
+	       && twin_can_write(h->s, &r, &g->now.config, g->now.write_set) == ANSWER_NO;
+}
+
+/* Call it before `drained` is updated. */
+static void note_aborted_stops(const struct judging *h, struct shard_condition *g)
+{
+	g->aborted &= h->restored ? 0 : h->sc.drained;
+	for (uint32_t i = 0; i < h->s->n && !h->restored; i++)
+		if (has(h->sc.drained & ~g->drained, i) && is_frozen(h->s, &h->sc.from[i]))
+			g->aborted |= only(i);
+}
+
+static void store_results(struct judging *h, struct shard_condition *g)
+{
+	struct shard_condition then;
+	struct scene settled;
+	set filled = g->now.filled;
+
+	for (uint32_t i = 0; i < g->nrivals; i++)
+		filled |= g->rivals[i].filled;
+	g->empty &= ~filled;
+	g->behind &= ~(g->joining & filled);
+	g->joining &= ~filled;
+	then = *g;
+	then.behind = 0; /* status_of() finds them again */
+	settled = scene_of(h->s, h->t->w, &then, h->t->how);
+	/* in the next step, empty replicas wait to start, even if an accept started them in this one */
+	for (uint32_t i = 0; i < h->s->n && needs_to_start(h->s->service); i++)
+		if (has(g->empty, i) && !may_start(h->s, h->t->w, i)) {
+			settled.fillable &= ~only(i);
+			settled.standing &= ~only(i);
+		}
+	g->alive = h->sc.live;
+	g->serving = (h->sc.live & ~h->sc.blank) | filled;
+	g->down = ~h->sc.up;
+	g->running = h->sc.up & ~g->empty & ~g->starting & ~g->waiting & ~g->behind & ~h->sc.paused;
+	g->present |= filled;
+	/* one side of a split brain with a leader will be discarded */
+	if (h->s->sem->discards_side && g->nrivals)
+		h->data = twin_worst_of(h->data, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
+	g->outcome.data = (uint8_t)h->data.data;
+	g->outcome.rpo = h->data.rpo;
+	g->if_moved = twin_worst_of(g->if_moved, h->data);
+	g->final_if_moved = twin_worst_of(g->final_if_moved, g->final);
+	g->outcome.data_if_moved = (uint8_t)g->if_moved.data;
+	g->outcome.rpo_if_moved = g->if_moved.rpo;
+	g->outcome.fallback = g->now.fallback;
+	g->outcome.status = (uint8_t)status_of(h, g, &settled);
+	g->rested = ((g->drained & ~g->aborted) | g->rested) & g->starting;
+	note_aborted_stops(h, g);
+	if (h->answers.writes != ANSWER_NO || g->now.leader != h->found.leader || has(h->sc.live, g->now.leader))
+		g->caught_up = 0;
+	if (h->answers.writes != ANSWER_NO)
+		g->uncommitted = h->s->sem->stale == STALE_COMMITTED && h->s->sem->has_leader && h->s->sem->min_fragments
+		                 && h->answers.reads == ANSWER_STALE;
+	g->drained = h->sc.drained;
+	g->viewer = h->v.viewer;
+	/* if all members see the same, new ones are reached from the first one that has the data */
+	set sources = twin_candidates(h->s, &g->now, h->sc.live);
+	if (!h->s->sem->has_leader && !sights_differ(h) && sources)
+		g->viewer = first_of(sources);
+	g->lost_quorum = has_lost_quorum(h, g);
+	g->lost_title = false;
+	if (h->t->accept || h->answers.writes != ANSWER_NO)
+		g->forgetful = g->older = 0;
+}
+
+/* Returns whether the leader was up before the step and is back with an empty disk, unnoticed by the others. */
+static bool leader_returned_empty(const struct shard_facts *s, const struct shard_condition *g, const struct scene *sc)
+{
+	return s->sem->has_leader && !twin_elects(s) && !g->nrivals && has(g->running & sc->fillable, g->now.leader);
+}
+
+/* With empty: wipes, the others copy an empty leader, and nobody has the data any more. */
+static void wipe_followers(const struct shard_step_input *t, struct shard_condition *g, struct scene *sc)
+{
+	set wiped = sc->live & sc->from[g->now.leader].reach & members_with(&g->now.config, IS_COPY);
+
+	if (t->s->sem->empty != EMPTY_WIPES || !leader_returned_empty(t->s, g, sc))
+		return;
+	g->empty |= wiped;
+	for (uint32_t i = 0; i < g->nremembered; i++)
+		g->remembered[i].gone |= wiped;
+	*sc = scene_of(t->s, t->w, g, t->how);
+}
+
+/* With after_crash: rejoins, returns whether a member that stayed up replaces a leader that failed and is back. */
+static bool another_leads(const struct judging *h, const struct shard_condition *g)
+{
+	set able = in_role(&g->now.config, ROLE_VOTER) & g->now.write_set & h->sc.live & h->stayed;
+
+	return h->s->sem->crashes_count && h->s->sem->has_leader && h->united && has(h->t->rebooted, g->now.leader)
+	       && able & h->sc.from[g->now.leader].reach;
+}
+
+/* A member that failed and is back has to rejoin, and the others can't replace it while the shard is frozen. */
+static void wait_to_rejoin(struct judging *h, struct shard_condition *g)
+{
+	bool insync = h->v.r.q->ack_rule == ACK_INSYNC;
+
+	if (!h->s->sem->crashes_count || !is_frozen(h->s, &h->v.r.sight)
+	    || !(h->t->rebooted & (only(g->now.leader) | (insync ? g->now.write_set : 0))))
+		return;
+	g->stuck = true;
+	select_view(h, g);
+}
+
+/* Nobody promotes the side of a leader that the others have replaced while it was cut off. */
+static void note_deposed(const struct judging *h, struct shard_condition *g)
+{
+	set reached = h->sc.from[g->now.leader].reach;
+
+	if (h->s->sem->has_leader)
+		g->deposed = (g->deposed | (only(h->before.leader) & h->sc.live)) & ~reached;
+}
+
+/* A leader that is drained sends its last writes to the copies that it reaches. */
+static void note_handover(const struct shard_facts *s, struct shard_condition *g, const struct scene *sc)
+{
+	uint32_t leader = g->now.leader;
+	set current = (g->now.write_set | g->now.followers) & members_with(&g->now.config, IS_COPY);
+
+	if (s->sem->has_leader && s->sem->handover != HANDOVER_LOSSY && !g->nrivals && has(g->running & sc->drained, leader))
+		g->caught_up |= current & g->running & sc->present & sc->from[leader].reach & ~only(leader);
+	g->caught_up &= ~g->empty;
+}
+
+void shard_step(const struct shard_step_input *t, struct shard_condition *g)
+{
+	const struct shard_facts *s = t->s;
+	struct judging h = {.t = t, .s = s, .sc = scene_of(s, t->w, g, t->how)};
+	struct scene unpaused; /* what an accept finds if it starts all paused replicas */
+	struct basis then[TWIN_MAX_REPLICAS + 1];
+
+	h.found = g->now;
+	note_handover(s, g, &h.sc);
+	h.started = ~g->running | t->restarted;
+	wipe_followers(t, g, &h.sc);
+	unpaused = h.sc;
+	h.killed = g->present & ~h.sc.present;
+	h.served = g->serving;
+	h.had_lost_quorum = g->lost_quorum;
+	h.was_stuck = g->stuck && s->sem->failover != FAILOVER_OPERATOR;
+	h.lost_title = g->lost_title;
+	h.united = !g->nrivals;
+	h.cold = !(h.sc.up & ~g->down);
+	h.stayed = (g->running | g->drained) & ~(s->sem->crashes_count ? t->rebooted : 0);
+	lose_unflushed_writes(s, g, (g->running & h.killed) | t->restarted,
+	                      another_leads(&h, g) ? 0 : t->restarted & h.sc.live);
+	g->present = h.sc.present;
+	begin_step(s, g, h.sc.drained, h.sc.up & ~h.sc.unserved);
+	twin_pause(s, g, &h.sc);
+	if (g->nrivals)
+		end_split(t, g, &h.sc);
+	h.leads_empty = s->sem->empty == EMPTY_LEADS && leader_returned_empty(s, g, &h.sc);
+	if (h.leads_empty) {
+		count_as_live(s, &h.sc, only(g->now.leader));
+		count_as_live(s, &unpaused, only(g->now.leader));
+	}
+	h.before = then[0] = g->now;
+	/* a leader that leads on with an empty disk has restarted, too */
+	h.fallback_ended = end_fallback_of_leader(s, &g->now, h.sc.live & ~h.sc.blank, t->rebooted);
+	memcpy(then + 1, g->rivals, sizeof(g->rivals));
+	h.restored = t->restore && restore_backup(t, g, &h.sc);
+	if (h.restored) {
+		h.sc = scene_of(s, t->w, g, t->how);
+		unpaused = h.sc;
+		twin_pause(s, g, &h.sc);
+	}
+	g->present = h.sc.present;
+	select_view(&h, g);
+	wait_to_rejoin(&h, g);
+	if (h.restored) {
+		take_title(&h, g, g->now.write_set);
+		h.before = g->now; /* the restore applies to all sides of a partition */
+	}
+	h.overwritten = !h.restored && (h.leads_empty || vote_without_data(s, g, &h.sc, &h.v, t->step));
+	if (t->accept || s->sem->starts_empty == EMPTY_START_AUTO)
+		force_recovery(&h, g, &unpaused);
+	g->lowered = h.lowered;
+	h.decided = g->now;
+	if (h.overwritten)
+		h.decided.leader = h.before.leader;
+	g->stuck = h.v.r.stuck && !h.restored; /* a restore overrides the freeze */
+	evaluate_and_elect(&h, g);
+	h.verdict = g->now;
+	if (!h.restored && !h.accepted)
+		list_holders(s, g);
+	else
+		g->nholders = 0;
+	h.answers.reads = limited_by_returns(s, g, &g->now.config, h.v.r.sight.live, h.answers);
+	note_deposed(&h, g);
+	evaluate_loss(&h, g, then);
+	g->outcome = (struct outcome){
+		.writes = (uint8_t)h.answers.writes,
+		.reads = (uint8_t)h.answers.reads,
+		.promoted = h.answers.promoted,
+		.accepted = (h.accepted || h.lowered) &&
+	                !(h.started_empty && s->sem->starts_empty == EMPTY_START_AUTO),
+		.unclean = h.unclean,
+		.restored = h.restored,
+		.overwritten = h.overwritten || h.started_empty,
+		.empty = (uint16_t)size_of(g->empty & ~h.sc.blank),
+		.starting = (uint16_t)size_of(g->starting | g->waiting | g->behind),
+		.paused = (uint16_t)size_of(h.sc.paused),
+		.live = (uint16_t)size_of(h.v.r.sight.live),
+		.leader = (uint16_t)g->now.leader,
+	};
+	twin_find_unserved(s, h.v.r.q, &g->now.config, h.v.r.sight.live, &g->outcome);
+	settle_step(&h, g);
+	/* the side with the new leader no longer waits for the dependency */
+	if (h.unclean)
+		g->stuck = h.v.r.stuck;
+	store_results(&h, g);
+}
+
+/* Returns the healthy state: all replicas are up, and the first voter leads. */
+struct shard_condition shard_start(const struct shard_facts *s, const struct snapshot *w)
+{
+	struct shard_condition g = {.present = only(s->n) - 1, .running = only(s->n) - 1};
+	struct scene sc;
+
+	g.now.config = listed_config(s);
+	g.now.write_set = members_with(&g.now.config, ACKNOWLEDGES);
+	g.now.followers = following(&g.now.config);
+	g.now.leader = first_of(in_role(&g.now.config, ROLE_VOTER));
+	g.now.live = only(s->n) - 1;
+	g.writes_at_start = g.reads_at_start = ANSWER_NO; /* not yet known */
+	for (uint32_t i = 0; i < s->n; i++)
+		g.home[i] = s->places[i];
+	/* all replicas are up, but dependencies are in their initial state */
+	sc = scene_of(s, w, &g, AS_IT_IS);
+	sc.live = sc.standing = only(s->n) - 1;
+	for (uint32_t i = 0; i < s->n; i++)
+		sc.from[i].live = sc.live;
+	g.spare_at_start = spare_in(&(struct shard_step_input){.s = s, .w = w}, &g, &sc, sc.live);
+	return g;
+}
+
+/* Evaluates the start without the effects of a step: copies only results. */
+void shard_begin(struct shard_condition *start, const struct shard_condition *judged)
+{
+	start->outcome = judged->outcome;
+	start->writes_at_start = judged->outcome.writes;
+	start->reads_at_start = judged->outcome.reads;
+	start->now.live = judged->now.live;
+	start->now.wrote = judged->now.wrote;
+	start->alive = judged->alive;
+	start->serving = judged->serving;
+	memcpy(start->writes_by, judged->writes_by, sizeof(start->writes_by));
+	memcpy(start->reads_by, judged->reads_by, sizeof(start->reads_by));
+}
