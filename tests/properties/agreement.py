@@ -6,13 +6,12 @@ that other wording is no disagreement. A second comparison requires the very wor
 """
 import collections
 import json
-import os
 import random
 import re
 from dataclasses import dataclass
 from typing import Any, Iterator
 
-from runner.program import Miss, Program
+from runner.program import Miss, Program, plays_all_cases
 
 REGIONS = {region: [region[0] + str(i) for i in (1, 2, 3)] for region in ("east", "west")}
 ZONES = [zone for zones in REGIONS.values() for zone in zones]
@@ -255,4 +254,4 @@ class Trial:
 
 
 ALL_TRIALS = 200
-CASES = [Trial(seed) for seed in range(ALL_TRIALS if os.environ.get("FAULTLINE_CASES", "100%") == "100%" else 40)]
+CASES = [Trial(seed) for seed in range(ALL_TRIALS if plays_all_cases() else 40)]

@@ -1,12 +1,11 @@
 """The table of `check`: each cell is the worst `whatif` at its level, and a company fits on a screen."""
 import json
-import os
 import random
 import re
 from pathlib import Path
 from typing import Any
 
-from runner.program import Miss, Program, check_text
+from runner.program import Miss, Program, check_text, plays_all_cases
 
 HERE = Path(__file__).parent
 FILE = "table.yaml"
@@ -140,5 +139,5 @@ class ZoneOptions:
                     check_text(program.run("check", FILE)[1], [rf"\n  db +[{mark}] "], [])
 
 
-SEEDS = 100 if os.environ.get("FAULTLINE_CASES", "100%") == "100%" else 20
+SEEDS = 100 if plays_all_cases() else 20
 CASES = [*map(Cells, range(SEEDS)), *map(Company, sorted(HERE.parent.glob("fixtures/companies/*.yaml"))), ZoneOptions()]

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from runner.program import Miss, Program, check_text
+from runner.program import Miss, Program, check_text, plays_all_cases
 
 ZONE, HOST = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 DISK = [{"metadata": {"name": "data"}}]
@@ -129,7 +129,7 @@ def agree_with_full_check(r: Repository) -> None:
     r.commit()
     before: set[tuple[str, ...]] = set()
     indirect = 0
-    for _ in range(100):
+    for _ in range(100 if plays_all_cases() else 20):
         path = chance.choice(sorted(choices) + ["scaling/a.yaml", "scaling/b.yaml"] * 2)
         r.write(path, chance.choice(choices[path]))
         if not path.startswith("apps") and chance.random() < 0.25:
@@ -140,7 +140,7 @@ def agree_with_full_check(r: Repository) -> None:
             raise Miss(f"after {path}, the hook lacks {new - seen} and adds {seen - now}")
         indirect += any(finding[1] != path for finding in new)
         before = now
-    if indirect < 5:
+    if indirect < 5 and plays_all_cases():
         raise Miss(f"only {indirect} commits caused a finding in another file")
 
 

@@ -156,18 +156,31 @@ def run_in_terminal(words: list[str], folder: str, environment: dict[str, str], 
 
 
 class Probe:
-    """Runs command lines, each in a new copy of the files."""
+    """Runs command lines, each on the original files."""
 
     def __init__(self, program: Program) -> None:
         self.program = program
         self.quiet = QUIET
         self.environment = {**program.environment, "SOURCE_DATE_EPOCH": "1800000000"}
         del self.environment["NO_COLOR"]
-        self.original = os.path.join(program.folder, "original")
+        self.folder = os.path.join(program.folder, "files")
+        self.write_files()
+
+    def write_files(self) -> None:
+        shutil.rmtree(self.folder, ignore_errors=True)
         for name, text in FILES.items():
-            os.chmod(program.write(f"original/{name}", text), 0o755 if name.startswith("bin/") else 0o644)
+            os.chmod(self.program.write(f"files/{name}", text), 0o755 if name.startswith("bin/") else 0o644)
         for name, path in COPIES.items():
-            shutil.copyfile(os.path.join(TESTS, path), os.path.join(self.original, name))
+            shutil.copyfile(os.path.join(TESTS, path), os.path.join(self.folder, name))
+        self.original = self.read_files()
+
+    def read_files(self) -> dict[str, bytes]:
+        files = dict.fromkeys(os.listdir(self.folder), b"")
+        for entry in os.scandir(self.folder):
+            if entry.is_file() and ".db" not in entry.name:
+                with open(entry, "rb", buffering=0) as file:
+                    files[entry.name] = file.read()
+        return files
 
     def run_one(self, words: list[str], folder: str) -> tuple[int, bytes]:
         environment = {**self.environment, "HOME": folder, "FAULTLINE_JOURNAL": f"{folder}/journal.db",
@@ -175,21 +188,19 @@ class Probe:
         command = [self.program.path, *(word for word in words if word != "TERMINAL")]
         if "TERMINAL" in words:
             return run_in_terminal(command, folder, environment, max(WATCHED, self.quiet) if "--every" in words else self.quiet)
-        done = subprocess.run(command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True, timeout=LIMIT, check=False)
-        return done.returncode, done.stdout + done.stderr
+        inner = Program(self.program.path, folder)
+        inner.environment = environment
+        status, out, err = inner.spawn(command)
+        return status, (out + err).encode(errors="surrogateescape")
 
     def run(self, command: str, line: str, option: tuple[str, ...] = ()) -> Result:
         *before, last = line.split(";")
-        folder = shutil.copytree(self.original, os.path.join(self.program.folder, "now"))
         for one in before:
-            self.run_one(shlex.split(one), folder)
-        status, output = self.run_one([command, *option, *shlex.split(last)], folder)
-        files = {}
-        for name in os.listdir(folder):
-            path = os.path.join(folder, name)
-            with open(path if os.path.isfile(path) and ".db" not in name else os.devnull, "rb") as file:
-                files[name] = file.read()
-        shutil.rmtree(folder)
+            self.run_one(shlex.split(one), self.folder)
+        status, output = self.run_one([command, *option, *shlex.split(last)], self.folder)
+        files = self.read_files()
+        if files != self.original:
+            self.write_files()
         return Result(status, output, files)
 
 
@@ -210,6 +221,7 @@ class OptionsCase(NamedTuple):
     name: str
     why: str
     command: str
+    is_compared = False     # screens and time limits depend on the speed of the machine
 
     @property
     def waits(self) -> bool:

@@ -106,7 +106,8 @@ def check_weakened(program):
     seed = os.environ.get("FAULTLINE_SEED") or "1"
     questions, systems = {}, set()
     wanted, tried = number_of_cases(USUAL_CASES), 0
-    for sample, what, make in shuffled_weakenings(read_samples(), random.Random(seed)):
+    samples = read_samples()[::1 if wanted >= USUAL_CASES else 3]  # finding the questions for a sample takes most of the time
+    for sample, what, make in shuffled_weakenings(samples, random.Random(seed)):
         if sample.name not in questions:
             questions[sample.name] = Cluster(program, sample.system, sample.files).refused_questions(random.Random(f"{seed} {sample.name}"))
         if not questions[sample.name]:

@@ -1,10 +1,9 @@
 """Replays the recovery plans and the ways out of random disasters through `whatif`, which must give the promised result."""
 import json
-import os
 import random
 import shlex
 
-from runner.program import Miss
+from runner.program import Miss, plays_all_cases
 
 FILE = "random.yaml"
 SITES = {site: [site[0] + str(i) for i in (1, 2, 3)] for site in ("east", "west", "north")}
@@ -140,4 +139,4 @@ class Trial:
         require(steps, "no plan had any step")
 
 
-CASES = [Trial(seed) for seed in range(30 if os.environ.get("FAULTLINE_CASES", "100%") == "100%" else 6)]
+CASES = [Trial(seed) for seed in range(30 if plays_all_cases() else 6)]

@@ -4,14 +4,13 @@
 each other, and include all that `whatif` finds.
 """
 import json
-import os
 import random
 import re
 from dataclasses import dataclass
 from typing import Any
 
 from agreement import FAILS_SOME, STOPS
-from runner.program import Miss, Program
+from runner.program import Miss, Program, plays_all_cases
 
 FILE = "random.yaml"
 SITES = {site: [site[0] + str(i) for i in (1, 2, 3)] for site in ("east", "west")}
@@ -175,4 +174,4 @@ class Trial:
             compare_grid(screen, place, then)
 
 
-CASES = [Trial(seed) for seed in range(40 if os.environ.get("FAULTLINE_CASES", "100%") == "100%" else 12)]
+CASES = [Trial(seed) for seed in range(40 if plays_all_cases() else 12)]
