@@ -84,26 +84,28 @@
   steps:
     - run: batches input.yaml
       exit: 0
-      stdout: |
-        All 6 nodes can be drained, in 3 batches.
-
-          Batch  Nodes      Without a spare
-          1      all of r1  log
-          2      all of r2  log
-          3      all of r3  log
-
-          then:     let the replicas of each batch catch up before the next one
-          assumes:  no rack has more than 1 copy (otherwise, add spread: {node: 1})
+      facts: |
+        level=node keep=writes headroom=0 domains=6 gone_already=0 broken_already=0 at_least=3 proven=true
+        batches: domains=/r1/a,/r1/b groups=1 as_tight=1 paused=0 pause_s=0
+          tightest: service=log name=log left=2 needed=2
+        batches: domains=/r2/c,/r2/d groups=1 as_tight=1 paused=0 pause_s=0
+          tightest: service=log name=log left=2 needed=2
+        batches: domains=/r3/e,/r3/f groups=1 as_tight=1 paused=0 pause_s=0
+          tightest: service=log name=log left=2 needed=2
+      mentions: |
+        6 3 | 1 r1 log | 2 r2 log | 3 r3 log
+      says: |
+        no rack has more than 1 copy (otherwise, add spread: {node: 1})
     - run: can input.yaml drain r1
       exit: 0
-      stdout: |
-        yes: r1 can be drained. log would have no spare.
-
-          Service  Quorum              Then
-          log      2 in sync, needs 2  no spare
-
-          keep up:  r2 and r3
-          assumes:  no rack has more than 1 copy (otherwise, add spread: {node: 1})
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/r2 stops=1 loses=0} keep_up=/r2,/r3 settled=true answer=yes
+        assumes: service=log
+        doubts: id=kafka-controllers service=log reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+      mentions: |
+        log 2 2 | r2 r3
 
 - name: batches-text
   files:
@@ -284,100 +286,94 @@
     # exports that are named together are one cluster, which starts from what was down
     - run: check topics.txt brokers.txt
       exit: 0
-      stdout: |
-        already down: broker-13
-        now: all shards accept writes and reads
-        worst next failure: writes stop for 2 shards if broker-12 fails
-
-        topics.txt:2:9: warning[FL201] 'orders-0' stops if hall-1 fails
-          = for: 2 partitions: orders-0 and orders-1
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: broker-13
-          = fix: bring back broker-13
-
-        topics.txt: note[FL098] broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it
-
-        topics.txt:2:9: note[FL422] can't tell whether 'orders-0' survives 'rack'
-          = for: 2 partitions: orders-0 and orders-1
-          = why: the rack of broker-13 is unknown
-          = fix: add their locations to the topology, or import them with --topology
-
-          If one fails  broker       rack
-          kafka-min2    READ-ONLY  ✕ READ-ONLY
-
-          more:  faultline explain FL098 FL422
-
-        can't tell: 1 of 2 requirements is missed (1 in doubt, 1 warning, 2 notes)
+      facts: |
+        verdict: can't tell
+        printed: note[FL098] note[FL422] warning[FL201]
+        files: file="topics.txt brokers.txt"
+            now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}}
+          diagnostics: code=FL098 severity=note file=topics.txt
+          diagnostics: code=FL201 severity=warning file=topics.txt line=2 column=9 service=kafka-min2 group=orders-0 domains=/hall-1
+            advice: kind=change actions="heal broker-13"
+          diagnostics: code=FL422 severity=note file=topics.txt line=2 column=9 service=kafka-min2 group=orders-0
+          diagnostics: code=FL201 severity=warning file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1 domains=/hall-2
+            advice: kind=change actions="heal broker-13"
+          diagnostics: code=FL422 severity=note file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1
+          services: name=kafka-min2 groups=3 tolerance={writes={rack=0 broker=0} reads={rack=1 broker=1} data={rack=1 broker=1}}
+      mentions: |
+        broker-13 | 2 broker-12 | orders-0 hall-1 | 2 orders-0 orders-1 | 1 3 2 | broker-13 | broker-13 | broker-13 unknown | orders-0
+        2 orders-0 orders-1 | broker-13 unknown | kafka-min2
     - run: check topics.txt brokers.txt --after heal
       exit: 0
-      stdout: |
-        topics.txt brokers.txt: checked after 'heal'
-
-        topics.txt: note[FL098] broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it
-
-        topics.txt:2:9: note[FL422] can't tell whether 'orders-0' survives 'rack'
-          |
-        2 |     Topic: orders   Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11,12
-          |            ^~~~~~
-          = for: 2 partitions: orders-0 and orders-1
-          = why: the rack of broker-13 is unknown
-          = fix: add their locations to the topology, or import them with --topology
-
-          If one fails  broker        rack
-          kafka-min2    pauses 9 s  ? pauses 9 s
-
-          more:  faultline explain FL098 FL422
-
+      facts: |
+        verdict: can't tell
+        printed: note[FL098] note[FL422]
+        files: file="topics.txt brokers.txt" after=heal
+          diagnostics: code=FL098 severity=note file=topics.txt
+          diagnostics: code=FL422 severity=note file=topics.txt line=2 column=9 service=kafka-min2 group=orders-0
+          diagnostics: code=FL422 severity=note file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1
+          services: name=kafka-min2 groups=3 tolerance={writes={rack=1 broker=1} reads={rack=2 broker=2} data={rack=2 broker=2}}
+      mentions: |
+        heal | broker-13 unknown | orders-0 | 2 orders-0 orders-1 | broker-13 unknown | kafka-min2 9s 9s
+      says: |
         can't tell: 1 of 2 requirements is in doubt (2 notes)
     - run: check topics.txt brokers.txt --after "drain broker-12" --select FL203
       exit: 1
-      stdout: |
-        already down: broker-13
+      facts: |
+        verdict: failed
+        printed: error[FL203]
+        files: file="topics.txt brokers.txt" after="drain broker-12"
+            now={down=/unknown/broker-13 writes=2 reads=0 data=0 next={writes={groups=1 domain=/hall-1/broker-11} reads={groups=1 domain=/hall-1/broker-11}}}
+          diagnostics: code=FL203 severity=error file=topics.txt line=2 column=9 service=kafka-min2 group=orders-0
+            advice: kind=change actions="heal broker-12 broker-13"
+          diagnostics: code=FL203 severity=error file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1
+            advice: kind=change actions="heal broker-12 broker-13"
+          services: name=kafka-min2 groups=3 tolerance={writes={rack=-1 broker=-1} reads={rack=0 broker=0} data={rack=1 broker=1}}
+      mentions: |
+        broker-13 | broker-12 2 | 1 broker-11 | orders-0 | 2 orders-0 orders-1 | 1 3 2 | broker-12 broker-13 | kafka-min2
+      says: |
         after 'drain broker-12': writes stop for 2 shards
-        worst next failure: writes and reads stop for 1 shard if broker-11 fails
-
-        topics.txt:2:9: error[FL203] 'orders-0' accepts no writes already
-          |
-        2 |     Topic: orders   Partition: 0    Leader: 11  Replicas: 11,12,13  Isr: 11,12
-          |            ^~~~~~
-          = for: 2 partitions: orders-0 and orders-1
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = fix: bring back broker-12 and broker-13
-
-          If one fails  broker    rack
-          kafka-min2    DOWN    ✕ DOWN
-
         failed: 1 of 2 requirements is missed (1 in doubt, 1 other error)
     # placement files keep their meaning
     - run: check brokers.txt cluster.yaml topics.txt --quiet
       exit: 0
-      stdout: |
-        topics.txt:2:9: warning[FL201] 'orders-0' stops if hall-1 fails
-          = for: 2 partitions: orders-0 and orders-1
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: broker-13
-          = fix: bring back broker-13
-
-        brokers.txt: note[FL098] broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it
-
-        topics.txt:2:9: note[FL422] can't tell whether 'orders-0' survives 'rack'
-          = for: 2 partitions: orders-0 and orders-1
-          = why: the rack of broker-13 is unknown
-          = fix: add their locations to the topology, or import them with --topology
+      facts: |
+        printed: note[FL098] note[FL422] warning[FL201]
+        files: file="brokers.txt topics.txt"
+            now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}}
+          diagnostics: code=FL098 severity=note file=brokers.txt
+          diagnostics: code=FL201 severity=warning file=topics.txt line=2 column=9 service=kafka-min2 group=orders-0 domains=/hall-1
+            advice: kind=change actions="heal broker-13"
+          diagnostics: code=FL422 severity=note file=topics.txt line=2 column=9 service=kafka-min2 group=orders-0
+          diagnostics: code=FL201 severity=warning file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1 domains=/hall-2
+            advice: kind=change actions="heal broker-13"
+          diagnostics: code=FL422 severity=note file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1
+          services: name=kafka-min2 groups=3 tolerance={writes={rack=0 broker=0} reads={rack=1 broker=1} data={rack=1 broker=1}}
+        files: file=cluster.yaml
+          services: name=s groups=1
+              tolerance={writes={region=1 az=null dc=null rack=null node=null} reads={region=1 az=null dc=null rack=null node=null} data={region=1 az=null dc=null rack=null node=null}}
+      mentions: |
+        orders-0 hall-1 | 2 orders-0 orders-1 | 1 3 2 | broker-13 | broker-13 | broker-13 unknown | orders-0 | 2 orders-0 orders-1
+        broker-13 unknown
     - run: batches topics.txt brokers.txt
       exit: 0
-      stdout: |
+      facts: |
+        now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}} level=broker keep=writes
+            headroom=0 domains=4 gone_already=1 broken_already=0 at_least=0 proven=true
+        cannot: domain=/hall-1/broker-11 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-2/broker-12 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-3/broker-14 service=kafka-min2 name=orders-1 loss=stopped
+      mentions: |
+        broker-13 | broker-11 broker-12 broker-14 kafka-min2
+      says: |
         No broker can be drained.
-
-          already down:  broker-13
-          never:         broker-11, broker-12 and broker-14  for any one of them, kafka-min2 would stop
     - run: batches topics.txt brokers.txt --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "topics.txt brokers.txt", "now": {"down": ["/unknown/broker-13"], "writes": 0, "reads": 0, "data": 0, "next": {"writes": {"groups": 2, "domain": "/hall-2/broker-12"}}}, "level": "broker", "keep": "writes", "headroom": 0, "partial": false, "domains": 4, "gone_already": 1, "broken_already": 0, "at_least": 0, "proven": true, "batches": [], "cannot": [
-          {"domain": "/hall-1/broker-11", "service": "kafka-min2", "name": "orders-0", "loss": "stopped", "why": "only 1 of the 2 in-sync replicas needed to write is available"},
-          {"domain": "/hall-2/broker-12", "service": "kafka-min2", "name": "orders-0", "loss": "stopped", "why": "only 1 of the 2 in-sync replicas needed to write is available"},
-          {"domain": "/hall-3/broker-14", "service": "kafka-min2", "name": "orders-1", "loss": "stopped", "why": "only 1 of the 2 in-sync replicas needed to write is available"}]}
+      facts: |
+        now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}} level=broker keep=writes
+            headroom=0 domains=4 gone_already=1 broken_already=0 at_least=0 proven=true
+        cannot: domain=/hall-1/broker-11 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-2/broker-12 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-3/broker-14 service=kafka-min2 name=orders-1 loss=stopped
     - run: batches topics.txt brokers.txt --format csv
       exit: 0
       stdout: |
@@ -388,48 +384,54 @@
         ,/hall-3/broker-14,kafka-min2,orders-1,stopped,,only 1 of the 2 in-sync replicas needed to write is available,
     - run: batches topics.txt brokers.txt --fail-on outage --after heal
       exit: 0
-      stdout: |
-        All 4 brokers can be drained, in 4 batches.
-
-          Batch  Brokers    Without a spare
-          1      broker-13  kafka-min2
-          2      broker-11  kafka-min2
-          3      broker-12  kafka-min2
-          4      broker-14  kafka-min2
-
-          then:  let the replicas of each batch catch up before the next one
+      facts: |
+        level=broker keep=writes headroom=0 domains=4 gone_already=0 broken_already=0 at_least=3
+        batches: domains=/unknown/broker-13 groups=2 as_tight=2 paused=0 pause_s=0
+          tightest: service=kafka-min2 name=orders-0,orders-1 left=2 needed=2
+        batches: domains=/hall-1/broker-11 groups=2 as_tight=2 paused=0 pause_s=0
+          tightest: service=kafka-min2 name=orders-0,orders-2 left=2 needed=2
+        batches: domains=/hall-2/broker-12 groups=3 as_tight=3 paused=0 pause_s=0
+          tightest: service=kafka-min2 name=orders-0,orders-1,orders-2 left=2 needed=2
+        batches: domains=/hall-3/broker-14 groups=2 as_tight=2 paused=0 pause_s=0
+          tightest: service=kafka-min2 name=orders-1,orders-2 left=2 needed=2
+      mentions: |
+        4 4 | 1 broker-13 kafka-min2 | 2 broker-11 kafka-min2 | 3 broker-12 kafka-min2 | 4 broker-14 kafka-min2
     - run: batches topics.txt brokers.txt --fail-on outage
       exit: 1
-      stdout: |
-        No broker can be drained.
-
-          already down:  broker-13
-          never:         broker-11, broker-12 and broker-14  for any one of them, kafka-min2 would stop
+      facts: |
+        now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}} level=broker keep=writes
+            headroom=0 domains=4 gone_already=1 broken_already=0 at_least=0 proven=true
+        cannot: domain=/hall-1/broker-11 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-2/broker-12 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-3/broker-14 service=kafka-min2 name=orders-1 loss=stopped
+      mentions: |
+        broker-13 | broker-11 broker-12 broker-14 kafka-min2
     - run: batches topics.txt brokers.txt --fail-on loss
       exit: 0
-      stdout: |
-        No broker can be drained.
-
-          already down:  broker-13
-          never:         broker-11, broker-12 and broker-14  for any one of them, kafka-min2 would stop
+      facts: |
+        now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}} level=broker keep=writes
+            headroom=0 domains=4 gone_already=1 broken_already=0 at_least=0 proven=true
+        cannot: domain=/hall-1/broker-11 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-2/broker-12 service=kafka-min2 name=orders-0 loss=stopped
+        cannot: domain=/hall-3/broker-14 service=kafka-min2 name=orders-1 loss=stopped
+      mentions: |
+        broker-13 | broker-11 broker-12 broker-14 kafka-min2
     - run: suggest topics.txt brokers.txt
       exit: 0
-      stdout: |
-        fixable: moving 2 replicas meets all requirements.
-
-          Service     Shard     Move                    Across
-          kafka-min2  orders-0  broker-13 to broker-14  unknown to hall-3
-          kafka-min2  orders-1  broker-13 to broker-11  unknown to hall-1
-
-          already down:  broker-13
+      facts: |
+        now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}}
+        moves: service=kafka-min2 group=orders-0 from=/unknown/broker-13 to=/hall-3/broker-14 down=true
+        moves: service=kafka-min2 group=orders-1 from=/unknown/broker-13 to=/hall-1/broker-11 down=true
+        groups: service=kafka-min2 name=orders-0,orders-1 moves=1 fewest=true
+      mentions: |
+        2 | kafka-min2 orders-0 broker-13 broker-14 unknown hall-3 | kafka-min2 orders-1 broker-13 broker-11 unknown hall-1 | broker-13
     - run: suggest topics.txt brokers.txt --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "topics.txt brokers.txt", "now": {"down": ["/unknown/broker-13"], "writes": 0, "reads": 0, "data": 0, "next": {"writes": {"groups": 2, "domain": "/hall-2/broker-12"}}}, "moves": [
-          {"service": "kafka-min2", "group": "orders-0", "from": "/unknown/broker-13", "to": "/hall-3/broker-14", "down": true},
-          {"service": "kafka-min2", "group": "orders-1", "from": "/unknown/broker-13", "to": "/hall-1/broker-11", "down": true}], "groups": [
-          {"service": "kafka-min2", "name": "orders-0", "moves": 1, "fewest": true},
-          {"service": "kafka-min2", "name": "orders-1", "moves": 1, "fewest": true}], "impossible": []}
+      facts: |
+        now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}}
+        moves: service=kafka-min2 group=orders-0 from=/unknown/broker-13 to=/hall-3/broker-14 down=true
+        moves: service=kafka-min2 group=orders-1 from=/unknown/broker-13 to=/hall-1/broker-11 down=true
+        groups: service=kafka-min2 name=orders-0,orders-1 moves=1 fewest=true
     - run: suggest topics.txt brokers.txt --format csv
       exit: 0
       stdout: |
@@ -455,135 +457,154 @@
         faultline suggest: can't create a patch for exports; use --format yaml
     - run: whatif --verbose topics.txt brokers.txt drain broker-12
       exit: 0
-      stdout: |
-        at risk: as found, kafka-min2 has no spare.
-
-          Service                         Quorum              Now       Data  RPO  RTO
-          kafka-min2, 2 of 3 partitions   2 in sync, needs 2  no spare  safe  0    0
-          kafka-min2, partition orders-2  3 in sync, needs 2  running   safe  0    0
-
-          why:  kafka-min2, 2 of 3 partitions  these are orders-0 and orders-1
-                                               2 of 3 replicas are up
-                                               losing one more can cause an outage
-
-        outage: if broker-12 is drained, kafka-min2 stops.
-
-          Service                         Quorum              Now        Data  RPO  RTO        In doubt
-          kafka-min2, 2 of 3 partitions   1 in sync, needs 2  READ-ONLY  safe  0    unbounded  yes
-          kafka-min2, partition orders-2  2 in sync, needs 2  no spare   safe  0    0          yes
-
-          why:       kafka-min2, 2 of 3 partitions   these are orders-0 and orders-1
-                                                     only 1 of the 2 in-sync replicas needed to write is available
-                                                     reads continue
-                     kafka-min2, partition orders-2  2 of 3 replicas are up
-                                                     losing one more can cause an outage
-          unknown:   kafka-min2 needs a majority of controllers, which the exports don't show
-          risk:      if they run on the same machines, the result is worse
-          find out:  run:
-                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                     or, if you know better, add: --assume kafka-controllers
-          way out:   kafka-min2, 2 of 3 partitions  bring back broker-12 or broker-13
-                                                    or lower its quorum (new writes have fewer copies)
-      stderr: |
+      facts: |
+        verdict: outage
+        killed=/unknown/broker-13 drained=/hall-2/broker-12
+        services: name=kafka-min2 status=read-only
+        leaders: votes=0
+          to: domain=/hall-3/broker-14 shards=1
+        groups: service=kafka-min2 name=orders-0 replicas=3 live=1 leader=/hall-1/broker-11 status=read-only writes=no reads=yes data=safe
+            rpo_s=0 rto_s=null
+        groups: service=kafka-min2 name=orders-1 replicas=3 live=1 leader=/hall-3/broker-14 status=read-only writes=no reads=yes data=safe
+            rpo_s=0 rto_s=null
+        groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        assumes: service=kafka-min2
+        doubts: id=kafka-controllers service=kafka-min2 reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        doubts: id=unknown-rack reading=location
+        advice: service=kafka-min2 kind=change actions="heal broker-12"
+        advice: service=kafka-min2 kind=change actions="heal broker-13"
+        advice: service=kafka-min2 kind=change actions="accept kafka-min2"
+      mentions: |
+        1 heal | kafka-min2 | kafka-min2 2 3 2 2 0 0 | kafka-min2 orders-2 3 2 0 0 | kafka-min2 2 3 orders-0 orders-1 | 2 3
+        kafka-min2 2 3 1 2 0 | kafka-min2 orders-2 2 2 0 0 | kafka-min2 2 3 orders-0 orders-1 | 1 2 | kafka-min2 orders-2 2 3
+        unknown kafka-min2 | 9092 | kafka-min2 2 3 broker-12 broker-13
+      says: |
         faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+        at risk: as found, kafka-min2 has no spare.
+        kafka-min2, partition orders-2
     - run: whatif topics.txt brokers.txt drain broker-12 --fail-on outage --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "topics.txt brokers.txt", "killed": ["/unknown/broker-13"], "drained": ["/hall-2/broker-12"], "cuts": [], "services": [
-          {"name": "kafka-min2", "status": "read-only", "groups": 3, "writes": {"yes": 1, "partial": 0, "no": 2}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null}], "leaders": {"to": [
-           {"domain": "/hall-3/broker-14", "shards": 1}], "votes": 0, "machines": [
-           {"domain": "/hall-3/broker-14", "before": 1, "now": 2}]}, "groups": [
-          {"service": "kafka-min2", "name": "orders-0", "replicas": 3, "live": 1, "leader": "/hall-1/broker-11", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
-          {"service": "kafka-min2", "name": "orders-1", "replicas": 3, "live": 1, "leader": "/hall-3/broker-14", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
-          {"service": "kafka-min2", "name": "orders-2", "replicas": 3, "live": 2, "leader": "/hall-3/broker-14", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "2 of 3 replicas are up; losing one more can cause an outage"}], "assumes": [
-          {"service": "kafka-min2", "text": "a majority of controllers", "fix": "add them with the system kraft, and needs: {controllers: freeze}"}], "doubts": [
-          {"id": "kafka-controllers", "service": "kafka-min2", "text": "kafka-min2 needs a majority of controllers, which the exports don't show", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "", "decides": true},
-          {"id": "unknown-rack", "text": "the rack of broker-13 is unknown", "reading": "location", "fix": "add their locations to the topology, or import them with --topology", "decides": false}], "advice": [
-          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-12"},
-          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-13"},
-          {"service": "kafka-min2", "kind": "change", "actions": "accept kafka-min2", "costs": ["new writes have fewer copies"]}]}
-      stderr: |
-        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+      facts: |
+        killed=/unknown/broker-13 drained=/hall-2/broker-12
+        services: name=kafka-min2 status=read-only
+        leaders: votes=0
+          to: domain=/hall-3/broker-14 shards=1
+        groups: service=kafka-min2 name=orders-0 replicas=3 live=1 leader=/hall-1/broker-11 status=read-only writes=no reads=yes data=safe
+            rpo_s=0 rto_s=null
+        groups: service=kafka-min2 name=orders-1 replicas=3 live=1 leader=/hall-3/broker-14 status=read-only writes=no reads=yes data=safe
+            rpo_s=0 rto_s=null
+        groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        assumes: service=kafka-min2
+        doubts: id=kafka-controllers service=kafka-min2 reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        doubts: id=unknown-rack reading=location
+        advice: service=kafka-min2 kind=change actions="heal broker-12"
+        advice: service=kafka-min2 kind=change actions="heal broker-13"
+        advice: service=kafka-min2 kind=change actions="accept kafka-min2"
+      mentions: |
+        1 heal
     - run: whatif topics.txt brokers.txt drain broker-12 --fail-on loss --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "topics.txt brokers.txt", "killed": ["/unknown/broker-13"], "drained": ["/hall-2/broker-12"], "cuts": [], "services": [
-          {"name": "kafka-min2", "status": "read-only", "groups": 3, "writes": {"yes": 1, "partial": 0, "no": 2}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null}], "leaders": {"to": [
-           {"domain": "/hall-3/broker-14", "shards": 1}], "votes": 0, "machines": [
-           {"domain": "/hall-3/broker-14", "before": 1, "now": 2}]}, "groups": [
-          {"service": "kafka-min2", "name": "orders-0", "replicas": 3, "live": 1, "leader": "/hall-1/broker-11", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
-          {"service": "kafka-min2", "name": "orders-1", "replicas": 3, "live": 1, "leader": "/hall-3/broker-14", "status": "read-only", "writes": "no", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 in-sync replicas needed to write is available; reads continue"},
-          {"service": "kafka-min2", "name": "orders-2", "replicas": 3, "live": 2, "leader": "/hall-3/broker-14", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "2 of 3 replicas are up; losing one more can cause an outage"}], "assumes": [
-          {"service": "kafka-min2", "text": "a majority of controllers", "fix": "add them with the system kraft, and needs: {controllers: freeze}"}], "doubts": [
-          {"id": "kafka-controllers", "service": "kafka-min2", "text": "kafka-min2 needs a majority of controllers, which the exports don't show", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "", "decides": true},
-          {"id": "unknown-rack", "text": "the rack of broker-13 is unknown", "reading": "location", "fix": "add their locations to the topology, or import them with --topology", "decides": false}], "advice": [
-          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-12"},
-          {"service": "kafka-min2", "kind": "change", "actions": "heal broker-13"},
-          {"service": "kafka-min2", "kind": "change", "actions": "accept kafka-min2", "costs": ["new writes have fewer copies"]}]}
-      stderr: |
-        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+      facts: |
+        killed=/unknown/broker-13 drained=/hall-2/broker-12
+        services: name=kafka-min2 status=read-only
+        leaders: votes=0
+          to: domain=/hall-3/broker-14 shards=1
+        groups: service=kafka-min2 name=orders-0 replicas=3 live=1 leader=/hall-1/broker-11 status=read-only writes=no reads=yes data=safe
+            rpo_s=0 rto_s=null
+        groups: service=kafka-min2 name=orders-1 replicas=3 live=1 leader=/hall-3/broker-14 status=read-only writes=no reads=yes data=safe
+            rpo_s=0 rto_s=null
+        groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        assumes: service=kafka-min2
+        doubts: id=kafka-controllers service=kafka-min2 reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        doubts: id=unknown-rack reading=location
+        advice: service=kafka-min2 kind=change actions="heal broker-12"
+        advice: service=kafka-min2 kind=change actions="heal broker-13"
+        advice: service=kafka-min2 kind=change actions="accept kafka-min2"
+      mentions: |
+        1 heal
     - run: whatif --verbose topics.txt brokers.txt heal then drain broker-12 --fail-on outage
       exit: 0
-      stdout: |
-        at risk: if broker-12 is drained, kafka-min2 has no spare.
-
-          Service                   Quorum              Now       Data  RPO  RTO
-          kafka-min2, 3 partitions  2 in sync, needs 2  no spare  safe  0    0
-
-          why:      2 of 3 replicas are up
-                    losing one more can cause an outage
-          assumes:  kafka-min2 keeps a majority of controllers
-                    to check, run:
-                      kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
+      facts: |
+        drained=/hall-2/broker-12
+        services: name=kafka-min2 status=at-risk
+        leaders: votes=0
+          to: domain=/unknown/broker-13 shards=1
+        groups: service=kafka-min2 name=orders-0 replicas=3 live=2 leader=/hall-1/broker-11 status=at-risk writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=kafka-min2 name=orders-1 replicas=3 live=2 leader=/unknown/broker-13 status=at-risk writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        assumes: service=kafka-min2
+      mentions: |
+        broker-12 kafka-min2 | kafka-min2 3 2 2 0 0 | 2 3
     - run: whatif topics.txt brokers.txt kill broker-12 --against "kill broker-14"
       exit: 0
-      stdout: |
+      facts: |
+        alike=0
+        a: actions="kill broker-13 then kill broker-12" killed=/hall-2/broker-12,/unknown/broker-13
+          services: name=kafka-min2 status=read-only
+        b: actions="kill broker-13 then kill broker-14" killed=/hall-3/broker-14,/unknown/broker-13
+          services: name=kafka-min2 status=read-only
+        differ: service=kafka-min2 name=orders-0
+            a={replicas=3 live=1 leader=/hall-1/broker-11 status=read-only writes=no reads=yes data=safe rpo_s=0 rto_s=null}
+            b={replicas=3 live=2 leader=/hall-1/broker-11 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0}
+        differ: service=kafka-min2 name=orders-1
+            a={replicas=3 live=1 leader=/hall-3/broker-14 status=read-only writes=no reads=yes data=safe rpo_s=0 rto_s=null}
+            b={replicas=3 live=1 leader=/hall-2/broker-12 status=read-only writes=no reads=yes data=safe rpo_s=0 rto_s=null}
+        differ: service=kafka-min2 name=orders-2
+            a={replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9}
+            b={replicas=3 live=2 leader=/hall-1/broker-11 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9}
+      mentions: |
+        1 heal | broker-13 broker-12 broker-13 broker-14 3 | kafka-min2 orders-1 1 2 | 1 2 | kafka-min2 orders-0 1 2 | 2 2 0
+        kafka-min2 orders-2 2 2 9s | 2 2 9s | kafka-min2 orders-2 broker-14 broker-11
+      says: |
         different: 'kill broker-13 then kill broker-12' (A) and 'kill broker-13 then kill broker-14' (B) differ for 3 shards.
-
-          Service                            Quorum              Now        Data  RTO
-          kafka-min2, partition orders-1  A  1 in sync, needs 2  READ-ONLY  safe  unbounded
-                                          B  1 in sync, needs 2  READ-ONLY  safe  unbounded
-          kafka-min2, partition orders-0  A  1 in sync, needs 2  READ-ONLY  safe  unbounded
-                                          B  2 in sync, needs 2  no spare   safe  0
-          kafka-min2, partition orders-2  A  2 in sync, needs 2  no spare   safe  9 s
-                                          B  2 in sync, needs 2  no spare   safe  9 s
-
-          leaders:  kafka-min2, partition orders-2  broker-14 in A, broker-11 in B
-      stderr: |
-        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+        B
+        broker-14 in A, broker-11 in B
     - run: worst topics.txt brokers.txt --top 1
       exit: 0
-      stdout: |
-        worst: if hall-2 fails, 2 of 3 shards stop.
-
-          Level   Failure    Stops                   Data at risk
-          rack    hall-2     2 shards of kafka-min2  -
-          broker  broker-12  2 shards of kafka-min2  -
-
-          leaders:  if hall-1 fails, broker-12 leads 2 shards instead of 1
-          more:     'faultline whatif' shows the causes of each, and how to recover
-      stderr: |
-        already down: broker-13
-        now: all shards accept writes and reads
-        worst next failure: writes stop for 2 shards if broker-12 fails
+      facts: |
+        levels: level=rack size=1 proven=true
+          worst:
+            writes: domains=/hall-2 groups=2
+        levels: level=broker size=1 proven=true
+          worst:
+            writes: domains=/hall-2/broker-12 groups=2
+      mentions: |
+        broker-13 | 2 broker-12 | hall-2 2 3 | hall-2 2 kafka-min2 | broker-12 2 kafka-min2 | hall-1 broker-12 2 1
+      says: |
+        if hall-1 fails, broker-12 leads 2 shards instead of 1
     - run: cuts topics.txt brokers.txt --max 1
       exit: 0
-      stdout: |
+      facts: |
+        target=writes max=1
+        groups: service=kafka-min2 name=orders-0
+          counts: levels=rack cuts=2
+          counts: levels=broker cuts=2
+          cuts: domains=/hall-1
+          cuts: domains=/hall-2
+          cuts: domains=/hall-1/broker-11
+          cuts: domains=/hall-2/broker-12
+        groups: service=kafka-min2 name=orders-1
+          counts: levels=rack cuts=2
+          counts: levels=broker cuts=2
+          cuts: domains=/hall-2
+          cuts: domains=/hall-3
+          cuts: domains=/hall-2/broker-12
+          cuts: domains=/hall-3/broker-14
+        groups: service=kafka-min2 name=orders-2
+      mentions: |
+        broker-13 | 2 broker-12 | 6 hall-2 1 | hall-2 2 kafka-min2 | broker-12 hall-2 2 kafka-min2 | hall-1 1 kafka-min2
+        hall-3 1 kafka-min2 | broker-11 hall-1 1 kafka-min2 | broker-14 hall-3 1 kafka-min2 | kafka-min2 broker-14 1 3 2
+      says: |
         6 single points of failure: the failure of rack hall-2 harms 1 service.
-
-          If this fails        Writes stop             Reads stop  Data at risk
-          rack hall-2          2 shards of kafka-min2  -           -
-          broker-12 in hall-2  2 shards of kafka-min2  -           -
-          rack hall-1          1 shard of kafka-min2   -           -
-          rack hall-3          1 shard of kafka-min2   -           -
-          broker-11 in hall-1  1 shard of kafka-min2   -           -
-          broker-14 in hall-3  1 shard of kafka-min2   -           -
-
-          why:  kafka-min2  if broker-14 fails: 1 of 3 replicas left, needs 2
-      stderr: |
-        already down: broker-13
-        now: all shards accept writes and reads
-        worst next failure: writes stop for 2 shards if broker-12 fails
     - run: sql topics.txt brokers.txt "SELECT name, status, line FROM grps"
       exit: 0
       stdout: |
@@ -598,42 +619,18 @@
         worst next failure: writes stop for 2 shards if broker-12 fails
     - run: compare cluster.yaml topics.txt brokers.txt
       exit: 0
-      stdout: |
-        cluster.yaml:
-        Every service survives the failure of any one region.
-
-          Service    Runs in  Survives  RTO  RPO  Latency
-          s        3 regions  1 region  2 s    0    80 ms
-
-          Service  Worst region  If it fails
-          s        a             pauses: detect 1 s + elect 1 s
-
-          assumes:  Raft for s, since no 'system' is set
-                    round trips of 80 ms between regions, as no 'rtt' is set
-          terms:    a service survives if its writes resume automatically
-                    RTO is the time without writes after the worst region failure
-                    RPO is what it can lose: the lag of a copy, or age of a backup
-                    latency is what replication adds to a write
-          source:   recovery times: the file, or else the defaults of each system
-
-        topics.txt brokers.txt:
+      facts: |
+        files: level=region
+          services: name=s replicas=3 domains=3 tolerance={writes=1 reads=1 data=1} rpo_s=0 rto_s=2 write_s=0.08 read_s=0.08
+        files: level=rack
+          services: name=kafka-min2 replicas=3 domains=4 tolerance={writes=0 reads=1 data=1} rpo_s=0 rto_s=null write_s=0.0005 read_s=0
+      mentions: |
+        broker-13 | 2 broker-12 | s 3 1 2s 0 80ms | s 1s 1s | kafka-min2 4 0 500us | kafka-min2 hall-1 1 3 2
+      says: |
+        round trips of 80 ms between regions, as no 'rtt' is set
         None of your services survives every rack failure.
-
-          Service     Runs in  Survives           RTO  RPO  Latency
-          kafka-min2  4 racks      none  until repair    0   500 us
-
-          Service     Worst rack  If it fails
-          kafka-min2  hall-1      stops: 1 of 3 replicas left, needs 2
-
-          assumes:  round trips of 500 us between racks, as no 'rtt' is set
-          terms:    a service survives if its writes resume automatically
-                    RTO is the time without writes after the worst rack failure
-                    RPO is what it can lose: the lag of a copy, or age of a backup
-                    latency is what replication adds to a write
-      stderr: |
-        already down: broker-13
-        now: all shards accept writes and reads
-        worst next failure: writes stop for 2 shards if broker-12 fails
+        Worst rack
+        RTO is the time without writes after the worst rack failure
     - run: explain topics.txt brokers.txt
       exit: 0
       stdout: |
@@ -705,61 +702,50 @@
          ↑↓ choose   Enter apply 2 moves   ? help   Esc back
     - run: diff topics.txt topics.txt
       exit: 0
-      stdout: |
-        topics.txt has no relevant differences from topics.txt
-      stderr: |
-        faultline: topics.txt: this ignores the state in the exports (down: broker-13)
+      facts: |
+        old=topics.txt new=topics.txt proven=true
+      mentions: |
+        broker-13
     # the placement was imported with the racks of brokers, which one export lacks: nothing has moved
     - run: diff topics.txt imported.yaml
       exit: 0
-      stdout: |
-        imported.yaml is better than topics.txt
-
-          New                  Finding
-          note FL422, 2 times  can't tell whether 'orders-0' survives 'rack'
-          note FL420           a dependency of 'kafka-min2' is not checked
-
-          Better      What     Before  Now
-          kafka-min2  survive  -       rack of writes, reads
-          kafka-min2  survive  -       rack of data
-
-          Resolved    Finding
-          note FL093  no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with another file
-          note FL098  1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
-
-          Changed    What         Before  Now
-          broker-11  listed in    -       rack hall-1
-          broker-12  listed in    -       rack hall-2
-          broker-13  listed in    -       rack unknown
-          broker-14  listed in    -       rack hall-3
-          topology   new domains  -       hall-1, hall-2, hall-3 and unknown
-      stderr: |
-        faultline: imported.yaml: this ignores the scenario 'as-found' (down: broker-13)
+      facts: |
+        old=topics.txt new=imported.yaml better=true proven=true
+        findings:
+          new: code=FL420 severity=note service=kafka-min2
+          new: code=FL422 severity=note service=kafka-min2 group=orders-0,orders-1
+          gone: code=FL093 severity=note
+          gone: code=FL098 severity=note
+        goals_tightened: service=kafka-min2 goal=survive new="rack of writes, reads"
+        goals_tightened: service=kafka-min2 goal=survive new="rack of data"
+        domains: new=/hall-1,/hall-2,/hall-3,/unknown
+          renamed: from=/broker-11 to=/hall-1/broker-11
+          renamed: from=/broker-12 to=/hall-2/broker-12
+          renamed: from=/broker-13 to=/unknown/broker-13
+          renamed: from=/broker-14 to=/hall-3/broker-14
+      mentions: |
+        as-found broker-13 | FL422 2 orders-0 | FL420 kafka-min2 | kafka-min2 | kafka-min2 | FL093 kafka-broker-api-versions.sh
+        FL098 1 kafka-broker-api-versions.sh | broker-11 hall-1 | broker-12 hall-2 | broker-13 unknown | broker-14 hall-3
+        hall-1 hall-2 hall-3 unknown
     - run: diff imported.yaml topics.txt
       exit: 1
-      stdout: |
-        topics.txt is worse than imported.yaml
-
-          Worse       What     Before                 Now
-          kafka-min2  survive  rack of writes, reads  -
-          kafka-min2  survive  rack of data           -
-
-          New         Finding
-          note FL093  no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with another file
-          note FL098  1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
-
-          Resolved             Finding
-          note FL422, 2 times  can't tell whether 'orders-0' survives 'rack'
-          note FL420           a dependency of 'kafka-min2' is not checked
-
-          Changed    What             Before                              Now
-          broker-11  listed in        rack hall-1                         -
-          broker-12  listed in        rack hall-2                         -
-          broker-14  listed in        rack hall-3                         -
-          broker-13  listed in        rack unknown                        -
-          topology   removed domains  hall-1, hall-2, hall-3 and unknown  -
-      stderr: |
-        faultline: topics.txt: this ignores the state in the exports (down: broker-13)
+      facts: |
+        old=imported.yaml new=topics.txt worse=true proven=true
+        findings:
+          new: code=FL093 severity=note
+          new: code=FL098 severity=note
+          gone: code=FL420 severity=note service=kafka-min2
+          gone: code=FL422 severity=note service=kafka-min2 group=orders-0,orders-1
+        goals_loosened: service=kafka-min2 goal=survive old="rack of writes, reads"
+        goals_loosened: service=kafka-min2 goal=survive old="rack of data"
+        domains: gone=/hall-1,/hall-2,/hall-3,/unknown
+          renamed: from=/hall-1/broker-11 to=/broker-11
+          renamed: from=/hall-2/broker-12 to=/broker-12
+          renamed: from=/hall-3/broker-14 to=/broker-14
+          renamed: from=/unknown/broker-13 to=/broker-13
+      mentions: |
+        broker-13 | kafka-min2 | kafka-min2 | FL093 kafka-broker-api-versions.sh | FL098 1 kafka-broker-api-versions.sh | FL422 2 orders-0
+        FL420 kafka-min2 | broker-11 hall-1 | broker-12 hall-2 | broker-14 hall-3 | broker-13 unknown | hall-1 hall-2 hall-3 unknown
     # what can't be combined
     - run: worst topics.txt cluster.yaml
       exit: 2

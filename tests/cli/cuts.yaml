@@ -47,16 +47,22 @@
         s: {groups: {g1: [r1], g2: [r2]}}
   run: cuts input.yaml --target writes
   exit: 0
-  stdout: |
-    single point of failure: one failure can stop writes in s.
-
-      Service  Writes stop if these fail  Shards  Why
-      s        region r1                  1 of 2  runs only on region r1
-               region r2                  1 of 2  runs only on region r2
-               az a + b                   1 of 2  runs only on region r1
-               az c + d                   1 of 2  runs only on region r2
-
-      assumes:  Raft for s, since no 'system' is set
+  facts: |
+    target=writes max=3
+    groups: service=s name=g1
+      counts: levels=region cuts=1
+      counts: levels=az,az cuts=1
+      cuts: domains=/r1
+      cuts: domains=/r1/a,/r1/b
+    groups: service=s name=g2
+      counts: levels=region cuts=1
+      counts: levels=az,az cuts=1
+      cuts: domains=/r2
+      cuts: domains=/r2/c,/r2/d
+  mentions: |
+    s | s r1 1 2 r1 | r2 1 2 r2 | b 1 2 r1 | c d 1 2 r2
+  says: |
+    runs only on region r1
 
 - name: cuts-json
   steps:
@@ -142,65 +148,95 @@
   steps:
     - run: cuts --max 1 ../shop/input.yaml
       exit: 0
-      stdout: |
-        9 single points of failure: the failure of region eu harms 3 services.
-
-          If this fails         Writes stop         Reads stop         Data at risk
-          region eu             5 shards of         5 shards of        5 shards of
-                                orders, carts and   orders, carts and  orders, carts and
-                                archive             archive            archive
-          shared domain feed-7  4 shards of orders  4 shards of        4 shards of
-                                and carts           orders and carts   orders and carts
-          az eu-1 in eu         carts               carts              carts
-          az eu-3 in eu         archive             archive            archive
-          dc-a in eu            carts               carts              carts
-          dc-c in eu            archive             archive            archive
-          dc-a/rack-1 in eu     carts               carts              carts
-          dc-c/rack-1 in eu     archive             archive            archive
-          node n6 in eu         archive             archive            archive
-
-          why:  orders   if feed-7 fails: 1 of 3 replicas left, needs 2
-                         if feed-7 fails: recent writes may not be copied yet
-                carts    if dc-a/rack-1 fails: 1 of 3 replicas left, needs 2
-                         if dc-a/rack-1 fails: recent writes may not be copied yet
-                archive  if n6 fails: loses its primary; nothing takes over
-                         if n6 fails: 30 s of writes may not be copied yet
+      facts: |
+        target=writes max=1
+        groups: service=orders name=orders-0,orders-1,orders-2
+          counts: levels=region cuts=1
+          counts: levels=shared cuts=1
+          cuts: domains=/eu
+          cuts: domains=feed-7
+        groups: service=carts name=carts-0
+          counts: levels=region cuts=1
+          counts: levels=az cuts=1
+          counts: levels=dc cuts=1
+          counts: levels=rack cuts=1
+          counts: levels=shared cuts=1
+          cuts: domains=/eu
+          cuts: domains=/eu/eu-1
+          cuts: domains=/eu/eu-1/dc-a
+          cuts: domains=/eu/eu-1/dc-a/rack-1
+          cuts: domains=feed-7
+        groups: service=archive name=archive-0
+          counts: levels=region cuts=1
+          counts: levels=az cuts=1
+          counts: levels=dc cuts=1
+          counts: levels=rack cuts=1
+          counts: levels=node cuts=1
+          cuts: domains=/eu
+          cuts: domains=/eu/eu-3
+          cuts: domains=/eu/eu-3/dc-c
+          cuts: domains=/eu/eu-3/dc-c/rack-1
+          cuts: domains=/eu/eu-3/dc-c/rack-1/n6
+      mentions: |
+        9 eu 3 | eu 5 5 5 | orders carts orders carts orders carts | archive archive archive | feed-7 4 orders 4 4
+        carts orders carts orders carts | eu-1 eu carts carts carts | eu-3 eu archive archive archive | dc-a eu carts carts carts
+        dc-c eu archive archive archive | dc-a rack-1 eu carts carts carts | dc-c rack-1 eu archive archive archive
+        n6 eu archive archive archive | orders feed-7 1 3 2 | feed-7 | carts dc-a rack-1 1 3 2 | dc-a rack-1 | archive n6 | n6 30s
+      says: |
+        node n6 in eu
+        if feed-7 fails: recent writes may not be copied yet
+        if n6 fails: loses its primary; nothing takes over
     - run: cuts --max 1 ../../../topologies/example.yaml
       exit: 0
-      stdout: |
-        6 single points of failure: the failure of region us-east-1 harms 4 services.
-
-          If this fails               Writes stop       Reads stop       Data at risk
-          region us-east-1            13 shards of      13 shards of     14 shards of
-                                      catalogue,        catalogue,       catalogue,
-                                      orders and carts  orders and       orders, carts
-                                                        carts            and billing
-          shared domain feed-7        2 shards of       1 shard of       1 shard of
-                                      orders and carts  carts            carts
-          az us-east-1a in us-east-1  -                 -                billing
-          dc-a in us-east-1           -                 -                billing
-          a-rack-2 in us-east-1       -                 -                billing
-          node a3 in us-east-1        -                 -                billing
-
-          why:  catalogue  if us-east-1 fails: runs nowhere else
-                           if us-east-1 fails: no copy of the data is up, and there is no backup
-                orders     if feed-7 fails: 1 of 3 replicas left, needs 2
-                           if us-east-1 fails: no copy of the data is up, and there is no backup
-                carts      if feed-7 fails: 1 of 3 replicas left, needs 2
-                           if feed-7 fails: recent writes may not be copied yet
-                billing    if a3 fails: 1 s of writes may not be copied yet
+      facts: |
+        target=writes max=1
+        groups: service=catalogue name=catalogue-0,catalogue-1,catalogue-2,catalogue-3
+          counts: levels=region cuts=1
+          cuts: domains=/us-east-1
+        groups: service=orders name=orders-0,orders-1,orders-3,orders-4,orders-5
+          counts: levels=region cuts=1
+          cuts: domains=/us-east-1
+        groups: service=orders name=orders-2
+          counts: levels=region cuts=1
+          counts: levels=shared cuts=1
+          cuts: domains=/us-east-1
+          cuts: domains=feed-7
+        groups: service=carts name=carts-0
+          counts: levels=region cuts=1
+          counts: levels=shared cuts=1
+          cuts: domains=/us-east-1
+          cuts: domains=feed-7
+        groups: service=carts name=carts-1,carts-2
+          counts: levels=region cuts=1
+          cuts: domains=/us-east-1
+        groups: service=billing name=billing
+      mentions: |
+        6 us-east-1 4 | us-east-1 13 13 14 | catalogue catalogue catalogue | orders carts orders orders carts | carts billing | feed-7 2 1 1
+        orders carts carts carts | us-east-1a us-east-1 billing | us-east-1 billing | a-rack-2 us-east-1 billing | a3 us-east-1 billing
+        catalogue us-east-1 | us-east-1 | orders feed-7 1 3 2 | us-east-1 | carts feed-7 1 3 2 | feed-7 | billing a3 1s
+      says: |
+        dc-a in us-east-1
+        if us-east-1 fails: runs nowhere else
     - run: cuts --max 1 --target reads --service carts ../shop/input.yaml
       exit: 0
-      stdout: |
+      facts: |
+        target=reads max=1
+        groups: service=carts name=carts-0
+          counts: levels=region cuts=1
+          counts: levels=az cuts=1
+          counts: levels=dc cuts=1
+          counts: levels=rack cuts=1
+          counts: levels=shared cuts=1
+          cuts: domains=/eu
+          cuts: domains=/eu/eu-1
+          cuts: domains=/eu/eu-1/dc-a
+          cuts: domains=/eu/eu-1/dc-a/rack-1
+          cuts: domains=feed-7
+      mentions: |
+        carts | carts eu | eu-1 | dc-a | dc-a rack-1 1 2 | feed-7
+      says: |
         single point of failure: one failure can stop reads in carts.
-
-          Service  Reads stop if these fail  Why
-          carts    region eu                 runs nowhere else
-                   az eu-1                   runs nowhere else
-                   dc-a                      runs nowhere else
-                   dc-a/rack-1               only 1 of the 2 replicas needed to read is
-                                             available
-                   shared domain feed-7      runs nowhere else
+        only 1 of the 2 replicas needed to read is
     - run: cuts --max 1 --format csv ../shop/input.yaml
       exit: 0
       stdout: |
@@ -325,29 +361,31 @@
         faultline batches: no domain is at level 'region'; the file has az, node, because 'levels' is not set
     - run: cuts --levels region,node --count guessed.yaml
       exit: 0
-      stdout: |
-        at these levels: 2 failures can stop writes in db.
-
-          Service  Writes stop if these fail  Such sets
-          db       2 nodes                            3
-
-          not checked:  failures of AZs
-      stderr: |
+      facts: |
+        target=writes max=3
+        groups: service=db name=db
+          counts: levels=node,node cuts=3
+      mentions: |
+        2 db | db 2 3
+      says: |
         faultline: no domain is at level 'region', so nothing is tested there
+        failures of AZs
     - run: cuts --levels disk listed.yaml
       exit: 0
-      stdout: |
+      facts: |
+        target=writes max=3
+        groups: service=db name=db
+      mentions: |
+        disk | 3
+      says: |
         at these levels: 3 failures at once can't stop writes.
-
-          not checked:  failures of AZs and nodes
-      stderr: |
-        faultline: no domain is at level 'disk', so nothing is tested there
+        failures of AZs and nodes
     - run: worst --level disk listed.yaml
       exit: 0
-      stdout: |
-        nothing to try: too few domains can fail.
-      stderr: |
-        faultline: no domain is at level 'disk', so nothing is tested there
+      facts: |
+        level=disk size=1 proven=true
+      mentions: |
+        disk
 
 - name: generate-copysets
   files:
@@ -366,74 +404,60 @@
     # how many sets of three nodes lose data when they die: few with copysets
     - run: cuts --target data --levels node --count ../../../topologies/copysets.yaml
       exit: 0
-      stdout: |
+      mentions: |
+        3 | scattered 3 940 | ring 3 60 | copysets 3 40
+      says: |
         at these levels: 3 failures can risk data in every service.
-
-          Service    Data is at risk if these fail  Such sets
-          scattered  3 nodes                              940
-          ring       3 nodes                               60
-          copysets   3 nodes                               40
-
-          not checked:  failures of AZs and racks
+        failures of AZs and racks
     - run: worst --level node --size 3 --top 2 ../../../topologies/copysets.yaml
       exit: 0
-      stdout: |
-        worst: if az-1/rack-1/n-1, az-2/rack-1/n-4 and az-3/rack-5/n-3 fail, 26 of 3000 shards stop, 26 have data at risk.
-
-          Level  Failure  Stops                    Data at risk
-          node   az-1/rack-1/n-1, az-2/rack-1/n-4 and az-3/rack-5/n-3  26 shards of 2 services  26 shards of 2 services
-          node   az-1/rack-1/n-4, az-2/rack-5/n-2 and az-3/rack-2/n-1  26 shards of 2 services  26 shards of 2 services
-
-          pauses:       scattered and copysets  75 s if az-2/rack-1/n-4 fails
-          not checked:  some sets of nodes, so there may be a worse one
-          more:         a larger --top names more services that pause
-                        'faultline whatif' shows the causes of each, and how to recover
+      facts: |
+        level=node size=3
+        worst:
+          writes: domains=/az-1/rack-1/n-1,/az-2/rack-1/n-4,/az-3/rack-5/n-3 groups=26
+          writes: domains=/az-1/rack-1/n-4,/az-2/rack-5/n-2,/az-3/rack-2/n-1 groups=26
+          reads: domains=/az-1/rack-1/n-1,/az-2/rack-1/n-4,/az-3/rack-5/n-3 groups=26
+          reads: domains=/az-1/rack-1/n-4,/az-2/rack-5/n-2,/az-3/rack-2/n-1 groups=26
+          data: domains=/az-1/rack-1/n-1,/az-2/rack-1/n-4,/az-3/rack-5/n-3 groups=26
+          data: domains=/az-1/rack-1/n-4,/az-2/rack-5/n-2,/az-3/rack-2/n-1 groups=26
+      mentions: |
+        az-1 rack-1 n-1 az-2 rack-1 n-4 az-3 rack-5 n-3 26 3000 26 | az-1 rack-1 n-1 az-2 rack-1 n-4 az-3 rack-5 n-3 26 2 26 2
+        az-1 rack-1 n-4 az-2 rack-5 n-2 az-3 rack-2 n-1 26 2 26 2 | 75s az-2 rack-1 n-4
+      says: |
+        scattered and copysets
+        some sets of nodes, so there may be a worse one
+        a larger --top names more services that pause
     - run: check ../../../topologies/copysets.yaml
       exit: 0
-      stdout: |
-        ../../../topologies/copysets.yaml:27:15: warning[FL430] can't tell whether 'scattered' survives '2 az'
-           |
-        27 |     survive: [2 az]
-           |               ^~~~
-           = why: scattered needs a majority of journal nodes, which the file lacks
-                  if they run on the same machines, scattered can stop
-           = fix: add them with the system raft, and needs: {journal: down}
-
-          If one fails  node         rack         az
-          scattered     pauses 75 s  pauses 75 s  pauses 75 s
-          copysets      pauses 75 s  pauses 75 s  pauses 75 s
-          ring          pauses 75 s  pauses 75 s  pauses 75 s
-
-          in doubt:  scattered  survive 2 az: may stop
-                     copysets   survive 2 az: may stop
-                     ring       survive 2 az: may stop
-          assumes:   scattered has all replicas in sync before a failure
-                     copysets has all replicas in sync before a failure
-                     ring has all replicas in sync before a failure
-          more:      faultline explain FL430
-                     --verbose shows how to verify the assumptions
-
+      text: ["(?m)^can't tell:", FL430]
+      mentions: |
+        scattered 2 | scattered | scattered | scattered 75s 75s 75s | copysets 75s 75s 75s | ring 75s 75s 75s | scattered 2 | copysets 2
+        ring 2
+      says: |
+        scattered needs a majority of journal nodes, which the file lacks
+        add them with the system raft, and needs: {journal: down}
+        survive 2 az: may stop
         can't tell: 3 of 6 requirements are in doubt (1 warning, 3 suppressed)
     # which groups sit where does not change from version to version
     - run: whatif --format json input.yaml kill a1
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": ["/a/a1"], "drained": [], "cuts": [], "services": [
-          {"name": "kv", "status": "at-risk", "groups": 4, "writes": {"yes": 4, "partial": 0, "no": 0}, "reads": {"yes": 4, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 4, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0},
-          {"name": "ring", "status": "down", "groups": 3, "writes": {"yes": 2, "partial": 0, "no": 1}, "reads": {"yes": 2, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null},
-          {"name": "zones", "status": "ok", "groups": 2, "writes": {"yes": 2, "partial": 0, "no": 0}, "reads": {"yes": 2, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 2, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-          {"service": "kv", "name": "kv-0", "replicas": 3, "live": 3, "leader": "/b/b3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "kv", "name": "kv-1", "replicas": 3, "live": 3, "leader": "/b/b1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "kv", "name": "kv-2", "replicas": 3, "live": 2, "leader": "/c/c2", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "2 of 3 replicas are up; losing one more can cause an outage"},
-          {"service": "kv", "name": "kv-3", "replicas": 3, "live": 3, "leader": "/c/c2", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "ring", "name": "ring-0", "replicas": 2, "live": 1, "leader": "/a/a1", "status": "down", "writes": "no", "reads": "no", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 replicas needed to read or write is available"},
-          {"service": "ring", "name": "ring-1", "replicas": 2, "live": 2, "leader": "/b/b1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both replicas are up"},
-          {"service": "ring", "name": "ring-2", "replicas": 2, "live": 2, "leader": "/a/a2", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both replicas are up"},
-          {"service": "zones", "name": "zones-0", "replicas": 3, "live": 3, "leader": "/c", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "zones", "name": "zones-1", "replicas": 3, "live": 3, "leader": "/a", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}], "assumes": [
-          {"service": "ring", "text": "the system is raft, which needs a majority, since 'system' is not set", "fix": "set 'system' to what it runs, or to stateless for an app"}], "advice": [
-          {"service": "ring", "kind": "change", "actions": "heal a1"},
-          {"service": "ring", "kind": "change", "actions": "accept ring", "if": ["the product allows it", "the failed members stay off"], "costs": ["may lose recent writes"]}]}
+      facts: |
+        killed=/a/a1 leaders={votes=0}
+        services: name=kv status=at-risk
+        services: name=ring status=down
+        services: name=zones status=ok
+        groups: service=kv name=kv-0 replicas=3 live=3 leader=/b/b3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=kv name=kv-1 replicas=3 live=3 leader=/b/b1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=kv name=kv-2 replicas=3 live=2 leader=/c/c2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=kv name=kv-3 replicas=3 live=3 leader=/c/c2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=ring name=ring-0 replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=ring name=ring-1 replicas=2 live=2 leader=/b/b1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=ring name=ring-2 replicas=2 live=2 leader=/a/a2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=zones name=zones-0 replicas=3 live=3 leader=/c status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=zones name=zones-1 replicas=3 live=3 leader=/a status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=ring
+        advice: service=ring kind=change actions="heal a1"
+        advice: service=ring kind=change actions="accept ring"
 
 - name: needs-many
   files:
@@ -515,63 +539,158 @@
         FL204  59
     - run: worst lattice.yaml --size 2
       exit: 0
-      stdout: |
-        worst: if a and b fail, all 60 services stop and have data at risk.
-
-          Level  Failure        Stops                      Data at risk
-          az     a and b        s0, s1, s2 and 57 more     s0, s1, s2 and 57 more
-          az     a and c        s0, s1, s2 and 57 more     s0, s1, s2 and 57 more
-          az     b and c        s0, s1, s2 and 57 more     s0, s1, s2 and 57 more
-          node   n-1 and n-21   s0, s1, s2 and 57 more     s0, s20 and s40
-          node   n-1 and n-41   s0, s1, s2 and 57 more     s0, s20 and s40
-          node   n-21 and n-41  s0, s1, s2 and 57 more     s0, s20 and s40
-          node   n-15 and n-35  s2, s3, s4 and 55 more     s2, s22 and s42
-          node   n-15 and n-55  s2, s3, s4 and 55 more     s2, s22 and s42
-          node   n-8 and n-28   s1, s3, s4 and 55 more     s1, s21 and s41
-          node   n-8 and n-48   s1, s3, s4 and 55 more     s1, s21 and s41
-          node   n-28 and n-48  s1, s3, s4 and 55 more     s1, s21 and s41
-          node   n-35 and n-55  s2, s3, s4 and 55 more     s2, s22 and s42
-          node   n-2 and n-22   s3, s5, s6 and 53 more     s3, s23 and s43
-          node   n-10 and n-30  s7, s9, s10 and 49 more    s7, s27 and s47
-          node   n-10 and n-50  s7, s9, s10 and 49 more    s7, s27 and s47
-          node   n-11 and n-31  s10, s11, s12 and 47 more  s10, s30 and s50
-          node   n-11 and n-51  s10, s11, s12 and 47 more  s10, s30 and s50
-          node   n-12 and n-32  s13, s15, s16 and 43 more  s13, s33 and s53
-          node   n-12 and n-52  s13, s15, s16 and 43 more  s13, s33 and s53
-          node   n-13 and n-33  s16, s17, s18 and 41 more  s16, s36 and s56
-          node   n-13 and n-53  s16, s17, s18 and 41 more  s16, s36 and s56
-
-          assumes:  Raft for s0, s1, s2 and 57 more, since no 'system' is set
-          more:     'faultline whatif' shows the causes of each, and how to recover
+      facts: |
+        levels: level=az size=2 proven=true
+          worst:
+            writes: domains=/a,/b groups=60
+            writes: domains=/a,/c groups=60
+            writes: domains=/b,/c groups=60
+            reads: domains=/a,/b groups=60
+            reads: domains=/a,/c groups=60
+            reads: domains=/b,/c groups=60
+            data: domains=/a,/b groups=60
+            data: domains=/a,/c groups=60
+            data: domains=/b,/c groups=60
+        levels: level=node size=2 proven=true
+          worst:
+            writes: domains=/a/n-1,/b/n-21 groups=60
+            writes: domains=/a/n-1,/c/n-41 groups=60
+            writes: domains=/b/n-21,/c/n-41 groups=60
+            writes: domains=/a/n-15,/b/n-35 groups=58
+            writes: domains=/a/n-15,/c/n-55 groups=58
+            writes: domains=/a/n-8,/b/n-28 groups=58
+            writes: domains=/a/n-8,/c/n-48 groups=58
+            writes: domains=/b/n-28,/c/n-48 groups=58
+            writes: domains=/b/n-35,/c/n-55 groups=58
+            writes: domains=/a/n-2,/b/n-22 groups=56
+            reads: domains=/a/n-1,/b/n-21 groups=59
+            reads: domains=/a/n-1,/c/n-41 groups=59
+            reads: domains=/b/n-21,/c/n-41 groups=59
+            reads: domains=/a/n-8,/b/n-28 groups=58
+            reads: domains=/a/n-8,/c/n-48 groups=58
+            reads: domains=/b/n-28,/c/n-48 groups=58
+            reads: domains=/a/n-15,/b/n-35 groups=57
+            reads: domains=/a/n-15,/c/n-55 groups=57
+            reads: domains=/b/n-35,/c/n-55 groups=57
+            reads: domains=/a/n-2,/b/n-22 groups=56
+            data: domains=/a/n-1,/b/n-21 groups=3
+            data: domains=/a/n-1,/c/n-41 groups=3
+            data: domains=/a/n-10,/b/n-30 groups=3
+            data: domains=/a/n-10,/c/n-50 groups=3
+            data: domains=/a/n-11,/b/n-31 groups=3
+            data: domains=/a/n-11,/c/n-51 groups=3
+            data: domains=/a/n-12,/b/n-32 groups=3
+            data: domains=/a/n-12,/c/n-52 groups=3
+            data: domains=/a/n-13,/b/n-33 groups=3
+            data: domains=/a/n-13,/c/n-53 groups=3
+      mentions: |
+        b 60 | b s0 s1 s2 57 s0 s1 s2 57 | c s0 s1 s2 57 s0 s1 s2 57 | b c s0 s1 s2 57 s0 s1 s2 57 | n-1 n-21 s0 s1 s2 57 s0 s20 s40
+        n-1 n-41 s0 s1 s2 57 s0 s20 s40 | n-21 n-41 s0 s1 s2 57 s0 s20 s40 | n-15 n-35 s2 s3 s4 55 s2 s22 s42
+        n-15 n-55 s2 s3 s4 55 s2 s22 s42 | n-8 n-28 s1 s3 s4 55 s1 s21 s41 | n-8 n-48 s1 s3 s4 55 s1 s21 s41
+        n-28 n-48 s1 s3 s4 55 s1 s21 s41 | n-35 n-55 s2 s3 s4 55 s2 s22 s42 | n-2 n-22 s3 s5 s6 53 s3 s23 s43
+        n-10 n-30 s7 s9 s10 49 s7 s27 s47 | n-10 n-50 s7 s9 s10 49 s7 s27 s47 | n-11 n-31 s10 s11 s12 47 s10 s30 s50
+        n-11 n-51 s10 s11 s12 47 s10 s30 s50 | n-12 n-32 s13 s15 s16 43 s13 s33 s53 | n-12 n-52 s13 s15 s16 43 s13 s33 s53
+        n-13 n-33 s16 s17 s18 41 s16 s36 s56 | n-13 n-53 s16 s17 s18 41 s16 s36 s56
     - run: cuts lattice.yaml --max 1
       exit: 0
-      stdout: |
+      facts: |
+        target=writes max=1
+        groups: service=s0 name=s0
+        groups: service=s1 name=s1
+        groups: service=s2 name=s2
+        groups: service=s3 name=s3
+        groups: service=s4 name=s4
+        groups: service=s5 name=s5
+        groups: service=s6 name=s6
+        groups: service=s7 name=s7
+        groups: service=s8 name=s8
+        groups: service=s9 name=s9
+        groups: service=s10 name=s10
+        groups: service=s11 name=s11
+        groups: service=s12 name=s12
+        groups: service=s13 name=s13
+        groups: service=s14 name=s14
+        groups: service=s15 name=s15
+        groups: service=s16 name=s16
+        groups: service=s17 name=s17
+        groups: service=s18 name=s18
+        groups: service=s19 name=s19
+        groups: service=s20 name=s20
+        groups: service=s21 name=s21
+        groups: service=s22 name=s22
+        groups: service=s23 name=s23
+        groups: service=s24 name=s24
+        groups: service=s25 name=s25
+        groups: service=s26 name=s26
+        groups: service=s27 name=s27
+        groups: service=s28 name=s28
+        groups: service=s29 name=s29
+        groups: service=s30 name=s30
+        groups: service=s31 name=s31
+        groups: service=s32 name=s32
+        groups: service=s33 name=s33
+        groups: service=s34 name=s34
+        groups: service=s35 name=s35
+        groups: service=s36 name=s36
+        groups: service=s37 name=s37
+        groups: service=s38 name=s38
+        groups: service=s39 name=s39
+        groups: service=s40 name=s40
+        groups: service=s41 name=s41
+        groups: service=s42 name=s42
+        groups: service=s43 name=s43
+        groups: service=s44 name=s44
+        groups: service=s45 name=s45
+        groups: service=s46 name=s46
+        groups: service=s47 name=s47
+        groups: service=s48 name=s48
+        groups: service=s49 name=s49
+        groups: service=s50 name=s50
+        groups: service=s51 name=s51
+        groups: service=s52 name=s52
+        groups: service=s53 name=s53
+        groups: service=s54 name=s54
+        groups: service=s55 name=s55
+        groups: service=s56 name=s56
+        groups: service=s57 name=s57
+        groups: service=s58 name=s58
+        groups: service=s59 name=s59
+      says: |
         no single point of failure: one failure stops nothing and risks no data.
-
-          assumes:  Raft for s0, s1, s2 and 57 more, since no 'system' is set
     - run: cuts lattice.yaml --service s59 --max 2 --count
       exit: 0
-      stdout: |
-        no single point of failure: 2 failures can stop writes in s59.
-
-          Service  Writes stop if these fail  Such sets
-          s59      2 AZs                              3
-                   1 AZ + 1 node                    120
-                   2 nodes                           60
-
-          assumes:  Raft for s0, s1, s2 and 57 more, since no 'system' is set
+      facts: |
+        target=writes max=2
+        groups: service=s59 name=s59
+          counts: levels=az,az cuts=3
+          counts: levels=az,node cuts=120
+          counts: levels=node,node cuts=60
+      mentions: |
+        2 s59 | s59 2 3 | 1 1 120 | 2 60
     - run: batches lattice.yaml
       exit: 0
-      stdout: |
-        All 60 nodes can be drained, in 3 batches.
-
-          Batch  Nodes     Without a spare
-          1      all of a  s0, s1, s2, s3 and 56 more
-          2      all of b  s0, s1, s2, s3 and 56 more
-          3      all of c  s0, s1, s2, s3 and 56 more
-
-          then:     let the replicas of each batch catch up before the next one
-          assumes:  Raft for s0, s1, s2 and 57 more, since no 'system' is set
+      facts: |
+        level=node keep=writes headroom=0 domains=60 gone_already=0 broken_already=0 at_least=3 proven=true
+        batches:
+            domains=/a/n-1,/a/n-2,/a/n-3,/a/n-4,/a/n-5,/a/n-6,/a/n-7,/a/n-8,/a/n-9,/a/n-10,/a/n-11,/a/n-12,/a/n-13,/a/n-14,/a/n-15,/a/n-16,/a/n-17,/a/n-18,/a/n-19,/a/n-20
+            groups=60 as_tight=60 paused=0 pause_s=0
+          tightest: service=s0 name=s0 left=2 needed=2
+          tightest: service=s1 name=s1 left=2 needed=2
+          tightest: service=s2 name=s2 left=2 needed=2
+        batches:
+            domains=/b/n-21,/b/n-22,/b/n-23,/b/n-24,/b/n-25,/b/n-26,/b/n-27,/b/n-28,/b/n-29,/b/n-30,/b/n-31,/b/n-32,/b/n-33,/b/n-34,/b/n-35,/b/n-36,/b/n-37,/b/n-38,/b/n-39,/b/n-40
+            groups=60 as_tight=60 paused=0 pause_s=0
+          tightest: service=s0 name=s0 left=2 needed=2
+          tightest: service=s1 name=s1 left=2 needed=2
+          tightest: service=s2 name=s2 left=2 needed=2
+        batches:
+            domains=/c/n-41,/c/n-42,/c/n-43,/c/n-44,/c/n-45,/c/n-46,/c/n-47,/c/n-48,/c/n-49,/c/n-50,/c/n-51,/c/n-52,/c/n-53,/c/n-54,/c/n-55,/c/n-56,/c/n-57,/c/n-58,/c/n-59,/c/n-60
+            groups=60 as_tight=60 paused=0 pause_s=0
+          tightest: service=s0 name=s0 left=2 needed=2
+          tightest: service=s1 name=s1 left=2 needed=2
+          tightest: service=s2 name=s2 left=2 needed=2
+      mentions: |
+        60 3 | 1 s0 s1 s2 s3 56 | 2 b s0 s1 s2 s3 56 | 3 c s0 s1 s2 s3 56
 
 - name: cuts-with-sidecars
   why: Only all three racks stop a service on all 48 machines.

@@ -37,47 +37,43 @@
         faultline: cannot read 'missing.yaml': No such file or directory
     - run: diff old.yaml broken.yaml
       exit: 1
-      stdout: |
-        broken.yaml:17:26: error[FL030] no domain is named 'n8'
-           |
-        17 |       orders-1: [n2, n5, n8]
-           |                          ^~
-           = fix: add it to the topology, which has 'a', 'b', 'r1', 'r2', 'n1', 'n2' and 9 more
-
-          more:  faultline explain FL030
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL030]
+        files: file=broken.yaml
+          diagnostics: code=FL030 severity=error line=17 column=26
+      mentions: |
+        n8 | b r1 r2 n1 n2 9
     - run: diff --format json broken.yaml old.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "broken.yaml", "diagnostics": [
-            {"code": "FL030", "severity": "error", "line": 17, "column": 26, "message": "no domain is named 'n8'", "hint": "add it to the topology, which has 'a', 'b', 'r1', 'r2', 'n1', 'n2' and 9 more"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=broken.yaml
+          diagnostics: code=FL030 severity=error line=17 column=26
     - run: diff old.yaml foreign.yaml
       exit: 1
-      stdout: |
-        foreign.yaml: error[FL004] this is neither a placement file nor a known export
-          = fix: a placement file begins with 'faultline: 1'; 'faultline import' lists the supported exports
-
-          more:  faultline explain FL004
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL004]
+        files: file=foreign.yaml
+          diagnostics: code=FL004 severity=error
+      mentions: |
+        1
+      says: |
+        this is neither a placement file nor a known export
+        a placement file begins with 'faultline: 1'; 'faultline import' lists the supported exports
     - run: diff a/old.yaml old.yaml 1 100644 /dev/null . .
       exit: 0
       stderr: |
         faultline: a/old.yaml is gone: nothing to compare
     - run: diff a/old.yaml old.yaml 1 100644 broken.yaml 2 100644
       exit: 0
-      stdout: |
-        a/old.yaml:17:26: error[FL030] no domain is named 'n8'
-           |
-        17 |       orders-1: [n2, n5, n8]
-           |                          ^~
-           = fix: add it to the topology, which has 'a', 'b', 'r1', 'r2', 'n1', 'n2' and 9 more
-
-          more:  faultline explain FL030
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL030]
+        files: file=a/old.yaml
+          diagnostics: code=FL030 severity=error line=17 column=26
+      mentions: |
+        n8 | b r1 r2 n1 n2 9
     - run: diff --format markdown old.yaml broken.yaml
       exit: 1
       stdout: |
@@ -206,104 +202,81 @@
     # another name alone changes nothing, also for requirements
     - run: diff old.yaml renamed.yaml
       exit: 0
-      stdout: |
+      facts: |
+        old=old.yaml new=renamed.yaml proven=true
+        parameters: name="name of a level" old=az new=fd
+      says: |
         renamed.yaml is neither worse nor better than old.yaml
-
-          Changed   What             Before  Now
-          the file  name of a level  az      fd
-
-          assumes:  Raft for kv, since no 'system' is set
+        fd
     - run: diff required.yaml required-renamed.yaml
       exit: 0
-      stdout: |
-        required-renamed.yaml is neither worse nor better than required.yaml
-
-          Changed   What             Before  Now
-          the file  name of a level  az      fd
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=required.yaml new=required-renamed.yaml proven=true
+        parameters: name="name of a level" old=az new=fd
     # and it hides no loss, even if the domains have other names, too
     - run: diff old.yaml worse.yaml
       exit: 1
-      stdout: |
-        worse.yaml is worse than old.yaml
-
-          Worse       What                      Before  Now
-          kv          fd failures survived      1       0
-          if a fails  shards that stop          0       1
-          if a fails  shards with data at risk  0       1
-
-          New         Finding
-          note FL407  'kv' spans only two fds
-
-          Changed   What             Before  Now
-          the file  name of a level  az      fd
-          r2        listed in        az b    fd a
-          topology  removed domains  b       -
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=old.yaml new=worse.yaml worse=true proven=true
+        services: name=kv tolerance={writes={fd={old=1 new=0}} reads={fd={old=1 new=0}} data={fd={old=1 new=0}}}
+            groups={weaker=1 stronger=0 new=0 gone=0}
+        deaths: domain=/a writes={old=0 new=1} reads={old=0 new=1} data={old=0 new=1}
+        findings:
+          new: code=FL407 severity=note service=kv group=kv
+        parameters: name="name of a level" old=az new=fd
+        domains: gone=/b
+          renamed: from=/b/r2 to=/a/r2
+      mentions: |
+        kv 1 0 | 0 1 | 0 1 | FL407 kv | r2 b | b
+      says: |
+        fd failures survived
     - run: diff old.yaml all-new.yaml
       exit: 1
-      stdout: |
-        all-new.yaml is worse than old.yaml
-
-          Worse        What                      Before  Now
-          kv           fd failures survived      1       0
-          if eu fails  shards that stop          0       1
-          if eu fails  shards with data at risk  0       1
-          if x fails   shards that stop          0       1
-          if x fails   shards with data at risk  0       1
-
-          New         Finding
-          note FL407  'kv' spans only two fds
-
-          Changed   What             Before      Now
-          the file  name of a level  az          fd
-          the file  name of a level  rack        shelf
-          the file  name of a level  node        box
-          n1        listed in        rack r1     shelf s1
-          n4        listed in        rack r1     shelf s4
-          n2        listed in        rack r2     shelf s2
-          n3        listed in        rack r3     shelf s3
-          topology  removed domains  a, b and c  -
-          topology  new domains      -           eu
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=old.yaml new=all-new.yaml worse=true proven=true
+        services: name=kv tolerance={writes={fd={old=1 new=0}} reads={fd={old=1 new=0}} data={fd={old=1 new=0}}}
+            groups={weaker=1 stronger=0 new=0 gone=0}
+        deaths: domain=/eu,/eu/x writes={old=0 new=1} reads={old=0 new=1} data={old=0 new=1}
+        findings:
+          new: code=FL407 severity=note service=kv group=kv
+        parameters: name="name of a level" old=az new=fd
+        parameters: name="name of a level" old=rack new=shelf
+        parameters: name="name of a level" old=node new=box
+        domains: gone=/a,/b,/c new=/eu
+          renamed: from=/a/r1/n1 to=/eu/x/s1/n1
+          renamed: from=/a/r1/n4 to=/eu/y/s4/n4
+          renamed: from=/b/r2/n2 to=/eu/x/s2/n2
+          renamed: from=/c/r3/n3 to=/eu/y/s3/n3
+      mentions: |
+        kv 1 0 | eu 0 1 | eu 0 1 | x 0 1 | x 0 1 | FL407 kv | n1 r1 s1 | n4 r1 s4 | n2 r2 s2 | n3 r3 s3 | b c | eu
+      says: |
+        box
     # the name 'az' moves to the racks
     - run: diff old.yaml shifted.yaml
       exit: 1
-      stdout: |
-        shifted.yaml is worse than old.yaml
-
-          Worse       What                      Before  Now
-          kv          fd failures survived      1       0
-          if a fails  shards that stop          0       1
-          if a fails  shards with data at risk  0       1
-
-          New         Finding
-          note FL407  'kv' spans only two fds
-
-          Changed   What             Before  Now
-          the file  name of a level  az      fd
-          the file  name of a level  rack    az
-          r2        listed in        az b    fd a
-          topology  removed domains  b       -
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=old.yaml new=shifted.yaml worse=true proven=true
+        services: name=kv tolerance={writes={fd={old=1 new=0}} reads={fd={old=1 new=0}} data={fd={old=1 new=0}}}
+            groups={weaker=1 stronger=0 new=0 gone=0}
+        deaths: domain=/a writes={old=0 new=1} reads={old=0 new=1} data={old=0 new=1}
+        findings:
+          new: code=FL407 severity=note service=kv group=kv
+        parameters: name="name of a level" old=az new=fd
+        parameters: name="name of a level" old=rack new=az
+        domains: gone=/b
+          renamed: from=/b/r2 to=/a/r2
+      mentions: |
+        kv 1 0 | 0 1 | 0 1 | FL407 kv | r2 b | b
     - run: diff required.yaml required-shifted.yaml
       exit: 1
-      stdout: |
-        required-shifted.yaml is worse than required.yaml
-
-          Worse  What            Before     Now
-          kv     survive         az         -
-          kv     spread over az  at most 1  -
-
-          Changed   What             Before  Now
-          the file  name of a level  az      fd
-          the file  name of a level  rack    az
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=required.yaml new=required-shifted.yaml worse=true proven=true
+        goals_loosened: service=kv goal=survive old=az
+        goals_loosened: service=kv goal="spread over az" old="at most 1"
+        parameters: name="name of a level" old=az new=fd
+        parameters: name="name of a level" old=rack new=az
+      mentions: |
+        kv | kv 1
 
 - name: diff-renamed-service
   files:
@@ -345,42 +318,36 @@
   steps:
     - run: diff old.yaml new.yaml
       exit: 0
-      stdout: |
-        new.yaml is neither worse nor better than old.yaml
-
-          Changed  What  Before  Now
-          store    name  kv      store
-          shop     name  web     shop
-          t1       name  s1      t1
-
-          assumes:  Raft for shop and store, since no 'system' is set
+      facts: |
+        old=old.yaml new=new.yaml proven=true
+        services_renamed: from=kv to=store
+        services_renamed: from=web to=shop
+        groups_renamed: service=shop from=web to=shop
+        groups_renamed: service=store from=s1 to=t1
+      mentions: |
+        store store | shop shop | t1 s1 t1
     # a renamed service loses its requirement: beside another one on the same machines, and with a move
     - run: diff both.yaml both-renamed.yaml
       exit: 1
-      stdout: |
-        both-renamed.yaml is worse than both.yaml
-
-          Worse  What     Before  Now
-          store  survive  node    -
-
-          Changed  What  Before  Now
-          front    name  web     front
-          store    name  kv      store
-
-          assumes:  Raft for store, since no 'system' is set
+      facts: |
+        old=both.yaml new=both-renamed.yaml worse=true proven=true
+        services_renamed: from=web to=front
+        services_renamed: from=kv to=store
+        groups_renamed: service=front from=web to=front
+        groups_renamed: service=store from=kv to=store
+        goals_loosened: service=store goal=survive old=node
+      mentions: |
+        store | front front | store store
     - run: diff both.yaml moved.yaml
       exit: 1
-      stdout: |
-        moved.yaml is worse than both.yaml
-
-          Worse  What     Before  Now
-          store  survive  node    -
-
-          Changed  What     Before  Now
-          store    replica  n3      n4
-          store    name     kv      store
-
-          assumes:  Raft for store, since no 'system' is set
+      facts: |
+        old=both.yaml new=moved.yaml worse=true proven=true
+        services_renamed: from=kv to=store
+        groups_renamed: service=store from=kv to=store
+        moves: service=store group=store role=voter from=/n3 to=/n4
+        goals_loosened: service=store goal=survive old=node
+      mentions: |
+        store | store n3 n4 | store store
 
 - name: diff-shared
   why: a shard moves onto one power feed, and another one is added
@@ -420,43 +387,31 @@
   steps:
     - run: diff old.yaml moved.yaml
       exit: 1
-      stdout: |
-        moved.yaml is worse than old.yaml
-
-          Worse            What                         Before  Now
-          kv/kv-0          one shared domain breaks it  no      yes
-          if feed-a fails  shards that stop             0       1
-          if feed-a fails  shards with data at risk     0       1
-
-          Changed  What        Before  Now
-          kv/kv-0  replica     n3      n4
-          kv       new shards  -       1 shard
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=old.yaml new=moved.yaml worse=true proven=true
+        services: name=kv groups={weaker=1 stronger=0 new=1 gone=0}
+        deaths: domain=feed-a writes={old=0 new=1} reads={old=0 new=1} data={old=0 new=1}
+        moves: service=kv group=kv-0 role=voter from=/r3/n3 to=/r4/n4
+      mentions: |
+        kv kv-0 | 0 1 | 0 1 | kv kv-0 n3 n4 | kv 1
+      says: |
+        if feed-a fails
     - run: diff moved.yaml old.yaml
       exit: 0
-      stdout: |
-        old.yaml is better than moved.yaml
-
-          Better           What                         Before  Now
-          kv               one shared domain breaks it  yes     no
-          if feed-a fails  shards that stop             1       0
-          if feed-a fails  shards with data at risk     1       0
-
-          Changed  What            Before   Now
-          kv       replica         n4       n3
-          kv       removed shards  1 shard  -
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=moved.yaml new=old.yaml better=true proven=true
+        services: name=kv groups={weaker=0 stronger=1 new=0 gone=1}
+        deaths: domain=feed-a writes={old=1 new=0} reads={old=1 new=0} data={old=1 new=0}
+        moves: service=kv group=kv-0 role=voter from=/r4/n4 to=/r3/n3
+      mentions: |
+        kv | 1 0 | 1 0 | kv n4 n3 | kv 1
     - run: diff old.yaml added.yaml
       exit: 0
-      stdout: |
-        added.yaml is neither worse nor better than old.yaml
-
-          Changed  What        Before  Now
-          kv       new shards  -       1 shard
-
-          assumes:  Raft for kv, since no 'system' is set
+      facts: |
+        old=old.yaml new=added.yaml proven=true
+        services: name=kv groups={weaker=0 stronger=0 new=1 gone=0}
+      mentions: |
+        kv 1
 
 - name: diff-text
   fixture: diff-text

@@ -18,29 +18,33 @@
   steps:
     - run: latency before.yaml --after 'kill n2' --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "before.yaml", "after": "kill n2", "services": [
-          {"name": "db", "groups": 1, "write": {"median_ms": 0, "worst_ms": 0, "worst_group": "db", "timed": 1}, "write_before": {"median_ms": 0, "worst_ms": 0, "worst_group": "db", "timed": 1}, "read": {"median_ms": 0, "worst_ms": 0, "worst_group": "db", "timed": 1}, "read_before": {"median_ms": 0, "worst_ms": 0, "worst_group": "db", "timed": 1}},
-          {"name": "app", "groups": 1, "write": {"median_ms": null, "worst_ms": null, "timed": 0}, "write_before": {"median_ms": null, "worst_ms": null, "timed": 0}, "read": {"median_ms": null, "worst_ms": null, "timed": 0}, "read_before": {"median_ms": null, "worst_ms": null, "timed": 0}}], "groups": [
-          {"service": "db", "name": "db", "leader": "/a/n1", "write_ms": 0, "write_ms_before": 0, "write_by": "/a/n1", "read_ms": 0, "read_ms_before": 0, "read_by": "/a/n1"},
-          {"service": "app", "name": "app", "write_ms": null, "write_ms_before": null, "read_ms": null, "read_ms_before": null}]}
+      facts: |
+        after="kill n2"
+        services: name=db groups=1 write={median_ms=0 worst_ms=0 worst_group=db timed=1}
+            write_before={median_ms=0 worst_ms=0 worst_group=db timed=1} read={median_ms=0 worst_ms=0 worst_group=db timed=1}
+            read_before={median_ms=0 worst_ms=0 worst_group=db timed=1}
+        services: name=app groups=1 write={median_ms=null worst_ms=null timed=0} write_before={median_ms=null worst_ms=null timed=0}
+            read={median_ms=null worst_ms=null timed=0} read_before={median_ms=null worst_ms=null timed=0}
+        groups: service=db name=db leader=/a/n1 write_ms=0 write_ms_before=0 write_by=/a/n1 read_ms=0 read_ms_before=0 read_by=/a/n1
+        groups: service=app name=app write_ms=null write_ms_before=null read_ms=null read_ms_before=null
     - run: compare after.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "after.yaml", "level": "az", "services": [
-            {"name": "db", "replicas": 1, "domains": 1, "tolerance": {"writes": 0, "reads": 0, "data": 0}, "rpo_s": null, "rto_s": null, "write_s": 0, "read_s": 0},
-            {"name": "app", "replicas": 2, "domains": 2, "tolerance": {"writes": 0, "reads": 0, "data": null}, "rpo_s": 0, "rto_s": null, "write_s": 0, "read_s": 0}]}]}
+      facts: |
+        files: level=az
+          services: name=db replicas=1 domains=1 tolerance={writes=0 reads=0 data=0} rpo_s=null rto_s=null write_s=0 read_s=0
+          services: name=app replicas=2 domains=2 tolerance={writes=0 reads=0 data=null} rpo_s=0 rto_s=null write_s=0 read_s=0
     - run: diff before.yaml after.yaml --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "old": "before.yaml", "new": "after.yaml", "worse": true, "better": true, "proven": true, "services": [
-          {"name": "app", "tolerance": {"writes": {"az": {"old": -1, "new": 0}, "node": {"old": -1, "new": 0}}, "reads": {"az": {"old": -1, "new": 0}, "node": {"old": -1, "new": 0}}, "data": {"az": {"old": 1, "new": null}, "node": {"old": 1, "new": null}}}, "groups": {"weaker": 0, "stronger": 1, "new": 0, "gone": 0}}], "services_gone": [], "services_new": [], "services_renamed": [], "groups_renamed": [], "deaths": [
-          {"domain": "/a", "writes": {"old": 1, "new": 2}, "reads": {"old": 1, "new": 2}, "data": {"old": 1, "new": 1}},
-          {"domain": "/a/n1", "writes": {"old": 1, "new": 2}, "reads": {"old": 1, "new": 2}, "data": {"old": 1, "new": 1}}], "moves": [], "findings": {"new": [], "gone": [
-           {"code": "FL203", "severity": "error", "service": "app", "group": "app", "message": "'app' accepts no writes, even with everything up"},
-           {"code": "FL401", "severity": "note", "service": "app", "group": "app", "message": "'app' has an even number of voters"}]}, "goals_loosened": [], "goals_tightened": [], "parameters": [
-          {"service": "app", "name": "system", "old": "raft", "new": "load-balancer"}], "domains": {"renamed": [], "gone": [], "new": []}}
+      facts: |
+        old=before.yaml new=after.yaml worse=true better=true proven=true
+        services: name=app
+            tolerance={writes={az={old=-1 new=0} node={old=-1 new=0}} reads={az={old=-1 new=0} node={old=-1 new=0}} data={az={old=1 new=null} node={old=1 new=null}}}
+            groups={weaker=0 stronger=1 new=0 gone=0}
+        deaths: domain=/a,/a/n1 writes={old=1 new=2} reads={old=1 new=2} data={old=1 new=1}
+        findings:
+          gone: code=FL203 severity=error service=app group=app
+          gone: code=FL401 severity=note service=app group=app
+        parameters: service=app name=system old=raft new=load-balancer
 
 - name: latency-bad
   steps:

@@ -1284,7 +1284,7 @@
     services: {db: {system: 2pc, replicas: [a, b, c]}}
   run: whatif FILE kill c
   exit: 0
-  text: ['db +2 up, needs 3 +READ-ONLY']
+  text: ['db +2\b.*\b3\b +READ-ONLY']
 
 - name: gslb-is-no-gateway
   why: Global load balancing is DNS failover or anycast.

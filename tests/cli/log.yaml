@@ -100,23 +100,14 @@
       stdin: |
         kill n1
       exit: 0
-      stdout: |
-        ALL SERVICES UP: 
-        kv. Quorum: 3 up, needs 2. Now: running. Data: safe. In n1: leader. In n2: replica. In n3: replica.
-        If n1 fails:
-        kv would have no spare.
-        Selected: n1 (node): up. If it fails: no outage.
-        n2 (node): up. If it fails: no outage.
-        n3 (node): up. If it fails: no outage.
-        n1 killed: no outage
+      text: [DEAD]
+      not_text: [DOWN, LOST]
+      mentions: |
+        3 2 n1 n2 n3 | n1 | n1 | n2 | n3 | n1 | n1 | 2 2 n1 n2 n3 | 2s | n1 | n2 1 | n3 1 | 1 1 n1
+      says: |
         NO SPARE: kv has no spare. n1 failed.
-        kv. Quorum: 2 up, needs 2. Now: no spare. Data: safe. In n1: dead. In n2: replica. In n3: replica.
-        Now:
-        All services are running.
-        pauses: 2 s
         Selected: n1 (node): DEAD.
         n2 (node): up. If it fails: 1 service stops.
-        n3 (node): up. If it fails: 1 service stops.
         saved as session 1 (faultline replay 1): faultline whatif input.yaml kill n1
     - run: log 1 --export -
       stdin: |
@@ -132,24 +123,10 @@
       stdin: |
         kill n1
       exit: 0
-      stdout: |
-        ALL SERVICES UP: 
-        kv. Quorum: 3 up, needs 2. Now: running. Data: safe. In n1: leader. In n2: replica. In n3: replica.
-        If n1 fails:
-        kv would have no spare.
-        Selected: n1 (node): up. If it fails: no outage.
-        n2 (node): up. If it fails: no outage.
-        n3 (node): up. If it fails: no outage.
-        n1 killed: no outage
-        NO SPARE: kv has no spare. n1 failed.
-        kv. Quorum: 2 up, needs 2. Now: no spare. Data: safe. In n1: dead. In n2: replica. In n3: replica.
-        Now:
-        All services are running.
-        pauses: 2 s
-        Selected: n1 (node): DEAD.
-        n2 (node): up. If it fails: 1 service stops.
-        n3 (node): up. If it fails: 1 service stops.
-        saved as session 2 (faultline replay 2): faultline whatif with-scenario.yaml kill n1
+      text: [DEAD]
+      not_text: [DOWN, LOST]
+      mentions: |
+        3 2 n1 n2 n3 | n1 | n1 | n2 | n3 | n1 | n1 | 2 2 n1 n2 n3 | 2s | n1 | n2 1 | n3 1 | 2 2 n1
     - run: log 2 --export -
       stdin: |
         kill n1

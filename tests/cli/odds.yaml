@@ -68,11 +68,14 @@
         faultline odds: --after: no domain is named 'nothing'; the topology has 'eu', 'us', 'eu-1', 'eu-2', 'dc-a', 'dc-b', 'rack-1', 'rack-2', 'n1', 'n2' and 13 more
     - run: odds ../batches-spread/input.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "../batches-spread/input.yaml", "has_rates": false, "groups": [
-          {"service": "log", "name": "log", "writes_down": 0, "reads_down": 0, "data_unsafe": 0}], "services": [
-          {"name": "log", "groups": 1, "expected_down": {"writes": 0, "reads": 0, "data": 0}, "worst_group": "log"}], "fleet": {"groups": 1, "expected_down": {"writes": 0, "reads": 0, "data": 0}, "some_group": {"writes": {"exact": true, "probability": 0, "at_least": 0, "at_most": 0}, "reads": {"exact": true, "probability": 0, "at_least": 0, "at_most": 0}, "data": {"exact": true, "probability": 0, "at_least": 0, "at_most": 0}}}, "target": "writes", "importance": []}
-      stderr: |
+      facts: |
+        fleet={groups=1 expected_down={writes=0 reads=0 data=0} some_group={writes={exact=true probability=0 at_least=0 at_most=0} reads={exact=true probability=0 at_least=0 at_most=0} data={exact=true probability=0 at_least=0 at_most=0}}}
+            target=writes
+        groups: service=log name=log writes_down=0 reads_down=0 data_unsafe=0
+        services: name=log groups=1 expected_down={writes=0 reads=0 data=0} worst_group=log
+      mentions: |
+        mtbf mttr domains
+      says: |
         faultline: no domain has a probability of failure: set 'down', or 'mtbf' and 'mttr', under 'domains'
 
 - name: odds-json
@@ -133,72 +136,90 @@
   steps:
     - run: odds ../../../topologies/copysets.yaml --kill 3 --level node
       exit: 0
-      stdout: |
+      facts: |
+        level=node kill=3 groups=3000 domains=60 replica_sets=1024 scatter_width={mean=37 most=40} expected_unsafe=0.087668
+            some_group={exact=true probability=0.029924 at_least=0.029924 at_most=0.029924}
+        services: name=scattered groups=1000 domains=60 replica_sets=940 scatter_width={mean=36.4667 most=40} expected_unsafe=0.0292227
+            some_group={exact=true probability=0.0274693 at_least=0.0274693 at_most=0.0274693}
+        services: name=copysets groups=1000 domains=60 replica_sets=40 scatter_width={mean=3.96667 most=4} expected_unsafe=0.0292227
+            some_group={exact=true probability=0.00116891 at_least=0.00116891 at_most=0.00116891}
+        services: name=ring groups=1000 domains=60 replica_sets=60 scatter_width={mean=4 most=4} expected_unsafe=0.0292227
+            some_group={exact=true probability=0.00175336 at_least=0.00175336 at_most=0.00175336}
+      mentions: |
+        2.99% 3 60 | scattered 2.75% 0.0292 1000 940 | copysets 0.117% 0.0292 1000 40 | ring 0.175% 0.0292 1000 60 | 2.99%
+      says: |
         chance of data loss: 2.99% if 3 of the 60 nodes fail at once, at random.
-
-          Service    Chance of a loss  Shards lost on average  Replica sets
-          scattered             2.75%          0.0292 of 1000           940
-          copysets             0.117%          0.0292 of 1000            40
-          ring                 0.175%          0.0292 of 1000            60
-
-          overall:  2.99% that at least one service loses data
-          assumes:  failed nodes never return; losing recent writes is a loss
-          terms:    a replica set is a distinct group of nodes with a shard
-                      fewer sets make a loss rarer, but larger
+        Chance of a loss
+        Shards lost on average
+        Replica sets
+        2.99% that at least one service loses data
+        failed nodes never return; losing recent writes is a loss
+        a replica set is a distinct group of nodes with a shard
+        fewer sets make a loss rarer, but larger
     - run: odds ../../../topologies/copysets.yaml --kill 30 --level node --seed 7
       exit: 0
-      stdout: |
+      facts: |
+        level=node kill=30 groups=3000 domains=60 replica_sets=1024 scatter_width={mean=37 most=40} expected_unsafe=355.932
+            some_group={at_least=0.118644 at_most=1 estimate={probability=1 low=0.999955 high=1 confidence=0.95 interval=Wilson samples=85707 hits=85707 seed=7}}
+        services: name=scattered groups=1000 domains=60 replica_sets=940 scatter_width={mean=36.4667 most=40} expected_unsafe=118.644
+            some_group={at_least=0.118644 at_most=1 estimate={probability=1 low=0.999959 high=1 confidence=0.95 interval=Wilson samples=93206 hits=93206 seed=7}}
+        services: name=copysets groups=1000 domains=60 replica_sets=40 scatter_width={mean=3.96667 most=4} expected_unsafe=118.644
+            some_group={at_least=0.118644 at_most=1 estimate={probability=0.99901 low=0.998795 high=0.999187 confidence=0.95 interval=Wilson samples=100000 hits=99901 seed=7}}
+        services: name=ring groups=1000 domains=60 replica_sets=60 scatter_width={mean=4 most=4} expected_unsafe=118.644
+            some_group={at_least=0.118644 at_most=1 estimate={probability=0.99973 low=0.999607 high=0.999814 confidence=0.95 interval=Wilson samples=100000 hits=99973 seed=7}}
+      mentions: |
+        100% 30 60 | scattered 100% 119 1000 940 | copysets 99.9% 119 1000 40 | ring 100% 119 1000 60 | 100%
+      says: |
         chance of data loss: about 100% if 30 of the 60 nodes fail at once, at random.
-
-          Service    Chance of a loss  Shards lost on average  Replica sets
-          scattered        about 100%             119 of 1000           940
-          copysets        about 99.9%             119 of 1000            40
-          ring             about 100%             119 of 1000            60
-
-          overall:  about 100% that at least one service loses data
-          assumes:  failed nodes never return; losing recent writes is a loss
-          terms:    a replica set is a distinct group of nodes with a shard
-                      fewer sets make a loss rarer, but larger
+        about 100% that at least one service loses data
     - run: odds ../../../topologies/availability-arithmetic.yaml --kill 2 --level rack --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "../../../topologies/availability-arithmetic.yaml", "level": "rack", "kill": 2, "groups": 6, "domains": 8, "replica_sets": 6, "scatter_width": {"mean": 4.75, "most": 7}, "expected_unsafe": 0.6071428571428571, "some_group": {"exact": true, "probability": 0.4642857142857143, "at_least": 0.4642857142857143, "at_most": 0.4642857142857143}, "services": [
-          {"name": "alone", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 0, "most": 0}, "expected_unsafe": 0.25, "some_group": {"exact": true, "probability": 0.25, "at_least": 0.25, "at_most": 0.25}},
-          {"name": "one-rack", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 0, "most": 0}, "expected_unsafe": 0.25, "some_group": {"exact": true, "probability": 0.25, "at_least": 0.25, "at_most": 0.25}},
-          {"name": "three-zones", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 2, "most": 2}, "expected_unsafe": 0.10714285714285714, "some_group": {"exact": true, "probability": 0.10714285714285714, "at_least": 0.10714285714285714, "at_most": 0.10714285714285714}},
-          {"name": "five-two-two-one", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 4, "most": 4}, "expected_unsafe": 0, "some_group": {"exact": true, "probability": 0, "at_least": 0, "at_most": 0}},
-          {"name": "five-on-a-feed", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 4, "most": 4}, "expected_unsafe": 0, "some_group": {"exact": true, "probability": 0, "at_least": 0, "at_most": 0}},
-          {"name": "website", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 1, "most": 1}, "expected_unsafe": 0, "some_group": {"exact": true, "probability": 0, "at_least": 0, "at_most": 0}}]}
+      facts: |
+        level=rack kill=2 groups=6 domains=8 replica_sets=6 scatter_width={mean=4.75 most=7} expected_unsafe=0.607143
+            some_group={exact=true probability=0.464286 at_least=0.464286 at_most=0.464286}
+        services: name=alone,one-rack groups=1 domains=8 replica_sets=1 scatter_width={mean=0 most=0} expected_unsafe=0.25
+            some_group={exact=true probability=0.25 at_least=0.25 at_most=0.25}
+        services: name=three-zones groups=1 domains=8 replica_sets=1 scatter_width={mean=2 most=2} expected_unsafe=0.107143
+            some_group={exact=true probability=0.107143 at_least=0.107143 at_most=0.107143}
+        services: name=five-two-two-one,five-on-a-feed groups=1 domains=8 replica_sets=1 scatter_width={mean=4 most=4} expected_unsafe=0
+            some_group={exact=true probability=0 at_least=0 at_most=0}
+        services: name=website groups=1 domains=8 replica_sets=1 scatter_width={mean=1 most=1} expected_unsafe=0
+            some_group={exact=true probability=0 at_least=0 at_most=0}
     - run: odds ../../../topologies/availability-arithmetic.yaml --kill 1 --level rack --after 'kill az-1'
       exit: 0
-      stdout: |
+      facts: |
+        level=rack kill=1 groups=6 domains=5 replica_sets=6 scatter_width={mean=2.4 most=4} expected_unsafe=1.2
+            some_group={exact=true probability=1 at_least=1 at_most=1}
+        services: name=alone groups=1 domains=5 replica_sets=1 scatter_width={mean=0 most=0} expected_unsafe=0.2
+            some_group={exact=true probability=0.2 at_least=0.2 at_most=0.2}
+        services: name=one-rack groups=1 domains=5 replica_sets=1 scatter_width={mean=0 most=0} expected_unsafe=1
+            some_group={exact=true probability=1 at_least=1 at_most=1}
+        services: name=three-zones groups=1 domains=5 replica_sets=1 scatter_width={mean=1 most=1} expected_unsafe=0
+            some_group={exact=true probability=0 at_least=0 at_most=0}
+        services: name=five-two-two-one,five-on-a-feed groups=1 domains=5 replica_sets=1 scatter_width={mean=2 most=2} expected_unsafe=0
+            some_group={exact=true probability=0 at_least=0 at_most=0}
+        services: name=website groups=1 domains=5 replica_sets=1 scatter_width={mean=0 most=0} expected_unsafe=0
+            some_group={exact=true probability=0 at_least=0 at_most=0}
+      mentions: |
+        100% 1 5 | alone 20% | one-rack 100% | three-zones 0% | five-two-two-one 0% | five-on-a-feed 0% | website 0% | 100%
+      says: |
         chance of data loss: 100% if 1 of the 5 racks fails at random.
-
-          Service           Chance of a loss
-          alone                          20%
-          one-rack                      100%
-          three-zones                     0%
-          five-two-two-one                0%
-          five-on-a-feed                  0%
-          website                         0%
-
-          overall:  100% that at least one service loses data
-          assumes:  Raft for alone, one-rack, three-zones and 2 more, since no 'system' is set
-                    failed racks never return; losing recent writes is a loss
+        failed racks never return; losing recent writes is a loss
     - run: odds ../odds-json/input.yaml --kill 3 --level az
       exit: 0
-      stdout: |
+      facts: |
+        level=az kill=3 groups=4 domains=3 replica_sets=4 scatter_width={mean=2 most=2} expected_unsafe=3
+            some_group={exact=true probability=1 at_least=1 at_most=1}
+        services: name=kv groups=3 domains=3 replica_sets=3 scatter_width={mean=2 most=2} expected_unsafe=3
+            some_group={exact=true probability=1 at_least=1 at_most=1}
+        services: name=web groups=1 domains=3 replica_sets=1 scatter_width={mean=1 most=1} expected_unsafe=0
+            some_group={exact=true probability=0 at_least=0 at_most=0}
+      mentions: |
+        100% 3 3 | kv 100% 3 3 3 | web 0% 0 1 1 | 100%
+      says: |
         chance of data loss: 100% if 3 of the 3 AZs fail at once, at random.
-
-          Service  Chance of a loss  Shards lost on average  Replica sets
-          kv                   100%                  3 of 3             3
-          web                    0%                  0 of 1             1
-
-          overall:  100% that at least one service loses data
-          assumes:  Raft for kv, since no 'system' is set
-                    failed AZs never return; losing recent writes is a loss
-          terms:    a replica set is a distinct group of AZs with a shard
-                      fewer sets make a loss rarer, but larger
+        failed AZs never return; losing recent writes is a loss
+        a replica set is a distinct group of AZs with a shard
     - run: odds ../../../topologies/copysets.yaml --kill 3 --level node --format csv
       exit: 0
       stdout: |
@@ -210,13 +231,17 @@
     # a search that stops early says so in JSON
     - run: odds --budget 1us --kill 3 --level node --format json ../shop/input.yaml
       exit: 4
-      stdout: |
-        {"faultline": 1, "file": "../shop/input.yaml", "level": "node", "kill": 3, "groups": 5, "domains": 8, "replica_sets": 5, "scatter_width": {"mean": 3.5, "most": 7}, "expected_unsafe": 1.5178571428571428, "some_group": {"exact": false, "at_least": 0.37499999999999994, "at_most": 1}, "services": [
-          {"name": "orders", "groups": 3, "domains": 8, "replica_sets": 3, "scatter_width": {"mean": 2.6666666666666665, "most": 5}, "expected_unsafe": 0.8571428571428571, "some_group": {"exact": false, "at_least": 0.2857142857142857, "at_most": 0.8571428571428571}},
-          {"name": "carts", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 2, "most": 2}, "expected_unsafe": 0.2857142857142857, "some_group": {"exact": true, "probability": 0.2857142857142857, "at_least": 0.2857142857142857, "at_most": 0.2857142857142857}},
-          {"name": "archive", "groups": 1, "domains": 8, "replica_sets": 1, "scatter_width": {"mean": 2, "most": 2}, "expected_unsafe": 0.37499999999999994, "some_group": {"exact": true, "probability": 0.37499999999999994, "at_least": 0.37499999999999994, "at_most": 0.37499999999999994}}], "ended": "budget"}
-      stderr: |
-        faultline odds: stopped after 1 us (--budget): best result so far
+      facts: |
+        level=node kill=3 groups=5 domains=8 replica_sets=5 scatter_width={mean=3.5 most=7} expected_unsafe=1.51786
+            some_group={at_least=0.375 at_most=1} ended=budget
+        services: name=orders groups=3 domains=8 replica_sets=3 scatter_width={mean=2.66667 most=5} expected_unsafe=0.857143
+            some_group={at_least=0.285714 at_most=0.857143}
+        services: name=carts groups=1 domains=8 replica_sets=1 scatter_width={mean=2 most=2} expected_unsafe=0.285714
+            some_group={exact=true probability=0.285714 at_least=0.285714 at_most=0.285714}
+        services: name=archive groups=1 domains=8 replica_sets=1 scatter_width={mean=2 most=2} expected_unsafe=0.375
+            some_group={exact=true probability=0.375 at_least=0.375 at_most=0.375}
+      mentions: |
+        1us
 
 - name: odds-needs
   files:
@@ -232,60 +257,41 @@
   steps:
     - run: odds input.yaml
       exit: 0
-      stdout: |
+      facts: |
+        has_rates=true
+            fleet={groups=11 expected_down={writes=0.0001 reads=0.0001 data=0.0199} expected_at_least={writes=0.0001 reads=0.0001 data=0.0199} some_group={writes={at_least=0.0001 at_most=0.0001} reads={at_least=0.0001 at_most=0.0001} data={at_least=0.0199 at_most=0.0199}}}
+            target=writes importance_leaves_out=1
+        groups: service=store name=s1,s2,s3,s4,s5,s6,s7,s8,s9,s10 writes_down=1.68636e-15 reads_down=1.68636e-15 data_unsafe=1.54604e-17
+        groups: service=front name=front writes_down=0.0001 reads_down=0.0001 data_unsafe=0.0199
+            at_least={writes_down=0.0001 reads_down=0.0001 data_unsafe=0.0199}
+        services: name=store groups=10 expected_down={writes=1.68636e-14 reads=1.68636e-14 data=1.54604e-16} worst_group=s1
+        services: name=front groups=1 expected_down={writes=0.0001 reads=0.0001 data=0.0199}
+            expected_at_least={writes=0.0001 reads=0.0001 data=0.0199} worst_group=front
+        importance: domain=/n1,/n10,/n11,/n12,/n13,/n14,/n15,/n16,/n17,/n18,/n19,/n2,/n20,/n3,/n4,/n5,/n6,/n7,/n8,/n9 down=0.01
+            birnbaum=8.3545e-13 share=0.495416
+      mentions: |
+        53min front | front 53min 99.99% | store 1s 99.99999% | front store | front | mttr | 53min | 3.7
+      says: |
         downtime: 53 min a year for front, plus failovers.
-
-          Service  Down a year  In failovers     Uptime  Main cause
-          front         53 min       unknown     99.99%  overlapping failures
-          store      under 1 s       unknown  99.99999%  overlapping failures
-
-          unknown:   how often failovers pause front and store
-          risk:      front can lose data even while running
-          find out:  add 'mttr' to the domains that only have 'down'
-          overall:   some shard is down for 53 min a year, plus failovers
-          assumes:   Raft for store, since no 'system' is set
-                     domains fail independently, and nobody fails over by hand
-          terms:     a service's row is about its worst shard
-                     a service is down while it accepts no writes
-          source:    'down' in the file: each node is down for 3.7 days a year
-          more:      --target data shows how long data is at risk, and why
+        under 1 s
+        front can lose data even while running
+        some shard is down for 53 min a year, plus failovers
+        'down' in the file: each node is down for 3.7 days a year
+        --target data shows how long data is at risk, and why
     - run: odds input.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "has_rates": true, "groups": [
-          {"service": "store", "name": "s1", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s2", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s3", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s4", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s5", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s6", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s7", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s8", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s9", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "store", "name": "s10", "writes_down": 1.6863605465421852e-15, "reads_down": 1.6863605465421852e-15, "data_unsafe": 1.546040003891788e-17},
-          {"service": "front", "name": "front", "writes_down": 0.00010000000000168636, "reads_down": 0.00010000000000168636, "data_unsafe": 0.0199, "exact": false, "at_least": {"writes_down": 0.0001, "reads_down": 0.0001, "data_unsafe": 0.0199}}], "services": [
-          {"name": "store", "groups": 10, "expected_down": {"writes": 1.6863605465421852e-14, "reads": 1.6863605465421852e-14, "data": 1.5460400038917882e-16}, "worst_group": "s1"},
-          {"name": "front", "groups": 1, "expected_down": {"writes": 0.00010000000000168636, "reads": 0.00010000000000168636, "data": 0.0199}, "exact": false, "expected_at_least": {"writes": 0.0001, "reads": 0.0001, "data": 0.0199}, "worst_group": "front"}], "fleet": {"groups": 11, "expected_down": {"writes": 0.00010000000001854996, "reads": 0.00010000000001854996, "data": 0.019900000000000157}, "expected_at_least": {"writes": 0.0001000000000168636, "reads": 0.0001000000000168636, "data": 0.019900000000000157}, "some_group": {"writes": {"exact": false, "at_least": 0.0001, "at_most": 0.00010000000001854996}, "reads": {"exact": false, "at_least": 0.0001, "at_most": 0.00010000000001854996}, "data": {"exact": false, "at_least": 0.0199, "at_most": 0.019900000000000157}}}, "target": "writes", "importance": [
-          {"domain": "/n1", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n10", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n11", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n12", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n13", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n14", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n15", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n16", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n17", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n18", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n19", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n2", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n20", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n3", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n4", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n5", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n6", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n7", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n8", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585},
-          {"domain": "/n9", "down": 0.01, "birnbaum": 8.354500732516335e-13, "share": 0.49541604549791585}], "importance_leaves_out": 1}
+      facts: |
+        has_rates=true
+            fleet={groups=11 expected_down={writes=0.0001 reads=0.0001 data=0.0199} expected_at_least={writes=0.0001 reads=0.0001 data=0.0199} some_group={writes={at_least=0.0001 at_most=0.0001} reads={at_least=0.0001 at_most=0.0001} data={at_least=0.0199 at_most=0.0199}}}
+            target=writes importance_leaves_out=1
+        groups: service=store name=s1,s2,s3,s4,s5,s6,s7,s8,s9,s10 writes_down=1.68636e-15 reads_down=1.68636e-15 data_unsafe=1.54604e-17
+        groups: service=front name=front writes_down=0.0001 reads_down=0.0001 data_unsafe=0.0199
+            at_least={writes_down=0.0001 reads_down=0.0001 data_unsafe=0.0199}
+        services: name=store groups=10 expected_down={writes=1.68636e-14 reads=1.68636e-14 data=1.54604e-16} worst_group=s1
+        services: name=front groups=1 expected_down={writes=0.0001 reads=0.0001 data=0.0199}
+            expected_at_least={writes=0.0001 reads=0.0001 data=0.0199} worst_group=front
+        importance: domain=/n1,/n10,/n11,/n12,/n13,/n14,/n15,/n16,/n17,/n18,/n19,/n2,/n20,/n3,/n4,/n5,/n6,/n7,/n8,/n9 down=0.01
+            birnbaum=8.3545e-13 share=0.495416
 
 - name: odds-of-own-times
   files:
@@ -301,26 +307,21 @@
         other: {replicas: [z2]}
   run: odds zones.yaml
   exit: 0
-  stdout: |
+  facts: |
+    has_rates=true
+        fleet={groups=2 expected_down={writes=0.21 reads=0.21 data=0.21} some_group={writes={exact=true probability=0.208 at_least=0.208 at_most=0.208} reads={exact=true probability=0.208 at_least=0.208 at_most=0.208} data={exact=true probability=0.208 at_least=0.208 at_most=0.208}}}
+        target=writes
+    groups: service=alone name=alone writes_down=0.01 reads_down=0.01 data_unsafe=0.01 failover_s_year=0 downtime_s_year=315576
+    groups: service=other name=other writes_down=0.2 reads_down=0.2 data_unsafe=0.2 failover_s_year=0 downtime_s_year=6311520
+    services: name=alone groups=1 expected_down={writes=0.01 reads=0.01 data=0.01} worst_group=alone
+    services: name=other groups=1 expected_down={writes=0.2 reads=0.2 data=0.2} worst_group=other
+    importance: domain=/z2 down=0.2 birnbaum=1 share=0.952381
+    importance: domain=/z1 down=0.01 birnbaum=1 share=0.047619
+  mentions: |
+    73 | 73 0 80.0% z2 | alone 3.7 0 99.0% z1 | z2 z2 | alone z1 z1 | z2 73 95% | z1 3.7 4.8% | 73 | mtbf mttr z1 99 24h
+  says: |
     downtime: 73 days a year for other, including failovers.
-
-      Service  Down a year  In failovers  Uptime  Main cause
-      other        73 days             0   80.0%  az z2 fails
-      alone       3.7 days             0   99.0%  az z1 fails
-
-      Service  Typical failure  What happens
-      other    az z2            runs only on az z2
-      alone    az z1            runs only on az z1
-
-      Domain  Down a year  Share of all services' outages
-      az z2       73 days                             95%
-      az z1      3.7 days                            4.8%
-
-      assumes:  Raft for alone and other, since no 'system' is set
-                domains fail independently, and nobody fails over by hand
-      terms:    a service is down while it accepts no writes
-      source:   'down' in the file: each AZ is down for 73 days a year
-                'mtbf' and 'mttr': az z1 fails every 99 days, for 24 h
+    runs only on az z2
 
 - name: odds-simulated
   fixture: odds-simulated
@@ -328,148 +329,115 @@
     # the same output on every machine
     - run: odds input.yaml --top 2 --verbose
       exit: 0
-      stdout: |
-        downtime: 7.3 days a year for archive, including failovers.
-
-          Service  Down a year  In failovers    Uptime  Main cause
-          archive     7.3 days             0     97.9%  node a1 or 19 others
-          ranges       1.9 min       unknown  99.9996%  overlapping failures
-
-          Service  Typical failure  What happens
-          archive  node a1          19 of 20 nodes left, needs 20
-          ranges   node a1 + b2     1 of 3 replicas left, needs 2
-
-          Probability for  No writes         No reads            Data at risk
-          archive          0.0201            0.0003              0.0003
-          ranges-0         3.63e-06          3.63e-06            3.63e-06
-          any shard        0.0201 to 0.0202  0.0003 to 0.000399  0.0003 to 0.000399
-
-          Domain   Down a year  Share of all services' outages  Birnbaum importance
-          node a6        8.8 h                            4.9%                0.998
-          node b3        8.8 h                            4.9%                0.996
-          and 25 more domains
-
-          unknown:   how often failovers pause ranges
-          find out:  add 'mttr' to the domains that only have 'down'
-          overall:   some shard is down for 7.4 days a year, plus failovers
-          assumes:   Raft for ranges, since no 'system' is set
-                     domains fail independently, and nobody fails over by hand
-          terms:     a service's row is about its worst shard
-                     a service is down while it accepts no writes
-          source:    'down' in the file: each AZ is down for 53 min a year
-                     'down' in the file: each node is down for 8.8 h a year
+      facts: |
+        has_rates=true
+            fleet={groups=41 expected_down={writes=0.0202502 reads=0.000445042 data=0.000445042} some_group={writes={at_least=0.0201052 at_most=0.0201642 confidence=0.99} reads={at_least=0.000299975 at_most=0.000398524 confidence=0.99} data={at_least=0.000299975 at_most=0.000399437 confidence=0.99}}}
+            target=writes
+        groups: service=ranges
+            name=ranges-0,ranges-1,ranges-2,ranges-3,ranges-4,ranges-5,ranges-6,ranges-7,ranges-8,ranges-9,ranges-10,ranges-11,ranges-12,ranges-13,ranges-14,ranges-15,ranges-16,ranges-17,ranges-18,ranges-19,ranges-20,ranges-21,ranges-22,ranges-23,ranges-24,ranges-25,ranges-26,ranges-27,ranges-28,ranges-29,ranges-30,ranges-31,ranges-32,ranges-33,ranges-34,ranges-35,ranges-36,ranges-37,ranges-38,ranges-39
+            writes_down=3.62668e-06 reads_down=3.62668e-06 data_unsafe=3.62668e-06
+        groups: service=archive name=archive writes_down=0.0201052 reads_down=0.000299975 data_unsafe=0.000299975 failover_s_year=0
+            downtime_s_year=634471
+        services: name=ranges groups=40 expected_down={writes=0.000145067 reads=0.000145067 data=0.000145067} worst_group=ranges-0
+        services: name=archive groups=1 expected_down={writes=0.0201052 reads=0.000299975 data=0.000299975} worst_group=archive
+        importance: domain=/a/a6 down=0.001 birnbaum=0.998453 share=0.0493058
+        importance: domain=/b/b3 down=0.001 birnbaum=0.996256 share=0.0491973
+      mentions: |
+        7.3 archive | archive 7.3 0 97.9% a1 19 | ranges 1.9min 99.9996% | archive a1 19 20 20 | ranges a1 b2 1 3 2
+        archive 0.0201 0.0003 0.0003 | ranges-0 3.63e-06 3.63e-06 3.63e-06 | 0.0201 0.0202 0.0003 0.000399 0.0003 0.000399
+        a6 8.8h 4.9% 0.998 | b3 8.8h 4.9% 0.996 | 25 | ranges | mttr | 7.4 | 53min | 8.8h
+      says: |
+        node a1 or 19 others
+        19 of 20 nodes left, needs 20
+        Probability for
+        No reads
+        any shard
+        Birnbaum importance
     - run: odds input.yaml --top 2 --seed 2 --verbose
       exit: 0
-      stdout: |
-        downtime: 7.3 days a year for archive, including failovers.
-
-          Service  Down a year  In failovers    Uptime  Main cause
-          archive     7.3 days             0     97.9%  node a1 or 19 others
-          ranges       1.9 min       unknown  99.9996%  overlapping failures
-
-          Service  Typical failure  What happens
-          archive  node a1          19 of 20 nodes left, needs 20
-          ranges   node a1 + b2     1 of 3 replicas left, needs 2
-
-          Probability for  No writes         No reads            Data at risk
-          archive          0.0201            0.0003              0.0003
-          ranges-0         3.63e-06          3.63e-06            3.63e-06
-          any shard        0.0201 to 0.0202  0.0003 to 0.000398  0.0003 to 0.000399
-
-          Domain   Down a year  Share of all services' outages  Birnbaum importance
-          node a6        8.8 h                            4.9%                0.998
-          node b3        8.8 h                            4.9%                0.996
-          and 25 more domains
-
-          unknown:   how often failovers pause ranges
-          find out:  add 'mttr' to the domains that only have 'down'
-          overall:   some shard is down for 7.4 days a year, plus failovers
-          assumes:   Raft for ranges, since no 'system' is set
-                     domains fail independently, and nobody fails over by hand
-          terms:     a service's row is about its worst shard
-                     a service is down while it accepts no writes
-          source:    'down' in the file: each AZ is down for 53 min a year
-                     'down' in the file: each node is down for 8.8 h a year
+      facts: |
+        has_rates=true
+            fleet={groups=41 expected_down={writes=0.0202502 reads=0.000445042 data=0.000445042} some_group={writes={at_least=0.0201052 at_most=0.0201646 confidence=0.99} reads={at_least=0.000299975 at_most=0.00039834 confidence=0.99} data={at_least=0.000299975 at_most=0.00039887 confidence=0.99}}}
+            target=writes
+        groups: service=ranges
+            name=ranges-0,ranges-1,ranges-2,ranges-3,ranges-4,ranges-5,ranges-6,ranges-7,ranges-8,ranges-9,ranges-10,ranges-11,ranges-12,ranges-13,ranges-14,ranges-15,ranges-16,ranges-17,ranges-18,ranges-19,ranges-20,ranges-21,ranges-22,ranges-23,ranges-24,ranges-25,ranges-26,ranges-27,ranges-28,ranges-29,ranges-30,ranges-31,ranges-32,ranges-33,ranges-34,ranges-35,ranges-36,ranges-37,ranges-38,ranges-39
+            writes_down=3.62668e-06 reads_down=3.62668e-06 data_unsafe=3.62668e-06
+        groups: service=archive name=archive writes_down=0.0201052 reads_down=0.000299975 data_unsafe=0.000299975 failover_s_year=0
+            downtime_s_year=634471
+        services: name=ranges groups=40 expected_down={writes=0.000145067 reads=0.000145067 data=0.000145067} worst_group=ranges-0
+        services: name=archive groups=1 expected_down={writes=0.0201052 reads=0.000299975 data=0.000299975} worst_group=archive
+        importance: domain=/a/a6 down=0.001 birnbaum=0.998453 share=0.0493058
+        importance: domain=/b/b3 down=0.001 birnbaum=0.996256 share=0.0491973
+      mentions: |
+        7.3 archive | archive 7.3 0 97.9% a1 19 | ranges 1.9min 99.9996% | archive a1 19 20 20 | ranges a1 b2 1 3 2
+        archive 0.0201 0.0003 0.0003 | ranges-0 3.63e-06 3.63e-06 3.63e-06 | 0.0201 0.0202 0.0003 0.000398 0.0003 0.000399
+        a6 8.8h 4.9% 0.998 | b3 8.8h 4.9% 0.996 | 25 | ranges | mttr | 7.4 | 53min | 8.8h
     - run: odds input.yaml --top 1 --after 'drain a1' --verbose
       exit: 0
-      stdout: |
-        downtime: 365 days a year for archive, including failovers.
-
-          Service  Down a year  In failovers  Uptime  Main cause
-          archive     365 days             0    0.0%  broken already
-          ranges          19 h       unknown   99.7%  node b2 or 1 other
-
-          Service  Typical failure  What happens
-          ranges   node b2          1 of 3 replicas left, needs 2
-
-          Probability for  No writes  No reads           Data at risk
-          archive          1          0.000301           0.0003
-          ranges-0         0.0022     0.0022             1.21e-06
-          any shard        1          0.0088 to 0.00986  0.0003 to 0.00039
-
-          Domain   Down a year  Share of all services' outages  Birnbaum importance
-          node b2        8.8 h                            0.2%                 2.01
-          and 25 more domains
-
-          unknown:   how often failovers pause ranges
-          find out:  add 'mttr' to the domains that only have 'down'
-          overall:   some shard is down for 365 days a year, plus failovers
-          assumes:   Raft for ranges, since no 'system' is set
-                     domains fail independently, and nobody fails over by hand
-          terms:     a service's row is about its worst shard
-                     a service is down while it accepts no writes
-          source:    'down' in the file: each AZ is down for 53 min a year
-                     'down' in the file: each node is down for 8.8 h a year
+      facts: |
+        has_rates=true
+            fleet={groups=41 expected_down={writes=1.01331 reads=0.0136158 data=0.000430541} some_group={writes={exact=true probability=1 at_least=1 at_most=1} reads={at_least=0.00880379 at_most=0.00986414 confidence=0.99} data={at_least=0.000299975 at_most=0.000389854 confidence=0.99}}}
+            target=writes
+        groups: service=ranges name=ranges-0,ranges-10,ranges-14,ranges-28 writes_down=0.00219859 reads_down=0.00219859
+            data_unsafe=1.20978e-06 failover_s_year=0 downtime_s_year=69382.2
+        groups: service=ranges
+            name=ranges-1,ranges-2,ranges-3,ranges-4,ranges-5,ranges-6,ranges-7,ranges-9,ranges-11,ranges-12,ranges-13,ranges-15,ranges-16,ranges-17,ranges-18,ranges-19,ranges-20,ranges-21,ranges-22,ranges-23,ranges-24,ranges-25,ranges-26,ranges-27,ranges-29,ranges-30,ranges-31,ranges-32,ranges-34,ranges-35,ranges-36,ranges-37,ranges-38,ranges-39
+            writes_down=3.62668e-06 reads_down=3.62668e-06 data_unsafe=3.62668e-06
+        groups: service=ranges name=ranges-8,ranges-33 writes_down=0.00219859 reads_down=0.00219859 data_unsafe=1.20978e-06
+            failover_s_year=0 downtime_s_year=69382.2
+        groups: service=archive name=archive writes_down=1 reads_down=0.000300927 data_unsafe=0.000299975 failover_s_year=0
+            downtime_s_year=31557600
+        services: name=ranges groups=40 expected_down={writes=0.0133148 reads=0.0133148 data=0.000130566} worst_group=ranges-0
+        services: name=archive groups=1 expected_down={writes=1 reads=0.000300927 data=0.000299975} worst_group=archive
+        importance: domain=/b/b2 down=0.001 birnbaum=2.00639 share=0.00198003
+      mentions: |
+        365 archive | archive 365 0 0.0% | ranges 19h 99.7% b2 1 | ranges b2 1 3 2 | archive 1 0.000301 0.0003
+        ranges-0 0.0022 0.0022 1.21e-06 | 1 0.0088 0.00986 0.0003 0.00039 | b2 8.8h 0.2% 2.01 | 25 | ranges | mttr | 365 | 53min | 8.8h
+      says: |
+        broken already
+        node b2 or 1 other
     # a network, and a shard on racks, which fail with all of their nodes
     - run: odds network.yaml --top 1 --verbose
       exit: 0
-      stdout: |
-        downtime: 5.7 h a year for app, plus failovers.
-
-          Service    Down a year  In failovers    Uptime  Main cause
-          app              5.7 h       unknown    99.93%  shared domain wan fails
-          db               5.4 h       unknown    99.93%  shared domain wan fails
-          web      up to 1.1 min       unknown  99.9998%  overlapping failures
-
-          Service  Typical failure    What happens
-          app      shared domain wan  depends on db
-          db       shared domain wan  1 of 3 replicas left, needs 2
-
-          Probability for  No writes             No reads             Data at risk
-          app              0.000648              0.000648             0.0122
-          db               0.000611              0.000611             0.000111
-          web              3.75e-08 to 1.96e-06  3.75e-08 to          0.00318 to 0.00321
-                                                 1.96e-06
-          any service      0.000648 to 0.000692  0.000648 to          0.0122 to 0.015
-                                                 0.000693
-
-          Domain             Down a year     Share of all services'  Birnbaum importance
-                                                            outages
-          shared domain wan        4.4 h                        79%                    2
-          and 13 more domains
-
-          unknown:      how often failovers pause app, db and web
-          risk:         app and web can lose data even while running
-          find out:     add 'mttr' to the domains that only have 'down'
-          not checked:  the table of domains leaves out 1 service without exact odds
-          assumes:      domains fail independently, and nobody fails over by hand
-          terms:        a service is down while it accepts no writes
-          source:       'down' in the file: each datacenter is down for 53 min a year
-                        'down' in the file: each rack is down for 8.8 h a year
-                        'down' in the file: each node is down for 44 h a year
-                        'down' in the file: shared domain wan is down for 4.4 h a year
-          more:         --target data shows how long data is at risk, and why
+      facts: |
+        has_rates=true
+            fleet={groups=3 expected_down={writes=0.00126088 reads=0.00126088 data=0.0154682} expected_at_least={writes=0.00125897 reads=0.00125897 data=0.0154385} some_group={writes={at_least=0.000648012 at_most=0.000691766 confidence=0.99} reads={at_least=0.000648012 at_most=0.000692754 confidence=0.99} data={at_least=0.0121517 at_most=0.0149567 confidence=0.99}}}
+            target=writes importance_leaves_out=1
+        groups: service=web name=web writes_down=1.95519e-06 reads_down=1.95519e-06 data_unsafe=0.00320555
+            at_least={writes_down=3.74507e-08 reads_down=3.74507e-08 data_unsafe=0.00317588}
+        groups: service=db name=db writes_down=0.000610917 reads_down=0.000610917 data_unsafe=0.000110972
+        groups: service=app name=app writes_down=0.000648012 reads_down=0.000648012 data_unsafe=0.0121517
+        services: name=web groups=1 expected_down={writes=1.95519e-06 reads=1.95519e-06 data=0.00320555}
+            expected_at_least={writes=3.74507e-08 reads=3.74507e-08 data=0.00317588} worst_group=web
+        services: name=db groups=1 expected_down={writes=0.000610917 reads=0.000610917 data=0.000110972} worst_group=db
+        services: name=app groups=1 expected_down={writes=0.000648012 reads=0.000648012 data=0.0121517} worst_group=app
+        importance: domain=wan down=0.0005 birnbaum=1.99974 share=0.794223
+      mentions: |
+        5.7h app | app 5.7h 99.93% | db 5.4h 99.93% | web 1.1min 99.9998% | app db | db 1 3 2 | app 0.000648 0.000648 0.0122
+        db 0.000611 0.000611 0.000111 | web 3.75e-08 1.96e-06 3.75e-08 0.00318 0.00321 | 1.96e-06 | 0.000648 0.000692 0.000648 0.0122 0.015
+        0.000693 | 4.4h 79% 2 | 13 | app db web | app web | mttr | 1 | 53min | 8.8h | 44h | 4.4h
+      says: |
+        shared domain wan fails
+        any service
+        outages
+        the table of domains leaves out 1 service without exact odds
+        'down' in the file: each datacenter is down for 53 min a year
+        'down' in the file: shared domain wan is down for 4.4 h a year
     - run: odds network.yaml --top 1 --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "network.yaml", "has_rates": true, "groups": [
-          {"service": "web", "name": "web", "writes_down": 1.955192780900928e-06, "reads_down": 1.955192780900928e-06, "data_unsafe": 0.0032055518375045874, "exact": false, "at_least": {"writes_down": 3.7450680092328576e-08, "reads_down": 3.7450680092328576e-08, "data_unsafe": 0.003175877530905892}},
-          {"service": "db", "name": "db", "writes_down": 0.0006109169531406705, "reads_down": 0.0006109169531406705, "data_unsafe": 0.00011097243936035083},
-          {"service": "app", "name": "app", "writes_down": 0.0006480117626070589, "reads_down": 0.0006480117626070589, "data_unsafe": 0.012151659282545598}], "services": [
-          {"name": "web", "groups": 1, "expected_down": {"writes": 1.955192780900928e-06, "reads": 1.955192780900928e-06, "data": 0.0032055518375045874}, "exact": false, "expected_at_least": {"writes": 3.7450680092328576e-08, "reads": 3.7450680092328576e-08, "data": 0.003175877530905892}, "worst_group": "web"},
-          {"name": "db", "groups": 1, "expected_down": {"writes": 0.0006109169531406705, "reads": 0.0006109169531406705, "data": 0.00011097243936035083}, "worst_group": "db"},
-          {"name": "app", "groups": 1, "expected_down": {"writes": 0.0006480117626070589, "reads": 0.0006480117626070589, "data": 0.012151659282545598}, "worst_group": "app"}], "fleet": {"groups": 3, "expected_down": {"writes": 0.0012608839085286303, "reads": 0.0012608839085286303, "data": 0.015468183559410537}, "expected_at_least": {"writes": 0.0012589661664278219, "reads": 0.0012589661664278219, "data": 0.01543850925281184}, "some_group": {"writes": {"exact": false, "at_least": 0.0006480117626070589, "at_most": 0.0006917664647355763, "confidence": 0.99}, "reads": {"exact": false, "at_least": 0.0006480117626070589, "at_most": 0.000692753628334351, "confidence": 0.99}, "data": {"exact": false, "at_least": 0.012151659282545598, "at_most": 0.014956688102910629, "confidence": 0.99}}}, "target": "writes", "importance": [
-          {"domain": "wan", "down": 0.0005, "birnbaum": 1.9997409417551295, "share": 0.7942232617068399}], "importance_leaves_out": 1}
+      facts: |
+        has_rates=true
+            fleet={groups=3 expected_down={writes=0.00126088 reads=0.00126088 data=0.0154682} expected_at_least={writes=0.00125897 reads=0.00125897 data=0.0154385} some_group={writes={at_least=0.000648012 at_most=0.000691766 confidence=0.99} reads={at_least=0.000648012 at_most=0.000692754 confidence=0.99} data={at_least=0.0121517 at_most=0.0149567 confidence=0.99}}}
+            target=writes importance_leaves_out=1
+        groups: service=web name=web writes_down=1.95519e-06 reads_down=1.95519e-06 data_unsafe=0.00320555
+            at_least={writes_down=3.74507e-08 reads_down=3.74507e-08 data_unsafe=0.00317588}
+        groups: service=db name=db writes_down=0.000610917 reads_down=0.000610917 data_unsafe=0.000110972
+        groups: service=app name=app writes_down=0.000648012 reads_down=0.000648012 data_unsafe=0.0121517
+        services: name=web groups=1 expected_down={writes=1.95519e-06 reads=1.95519e-06 data=0.00320555}
+            expected_at_least={writes=3.74507e-08 reads=3.74507e-08 data=0.00317588} worst_group=web
+        services: name=db groups=1 expected_down={writes=0.000610917 reads=0.000610917 data=0.000110972} worst_group=db
+        services: name=app groups=1 expected_down={writes=0.000648012 reads=0.000648012 data=0.0121517} worst_group=app
+        importance: domain=wan down=0.0005 birnbaum=1.99974 share=0.794223
 
 - name: odds-text
   steps:

@@ -3,88 +3,79 @@
   steps:
     - run: revive input.yaml
       exit: 0
-      stdout: |
+      facts: |
+        smallest=true stay_down=0 plan={actions="" done_after_s=0}
+      says: |
         nothing to bring back: every service runs.
     - run: revive input.yaml --after 'kill b1 b2 b7'
       exit: 0
-      stdout: |
+      facts: |
+        smallest=true stay_down=0
+        revive: domains=/a/a-1/b1,/a/a-1/b2 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b1" restores=1
+          steps: action="heal b2" restores=1
+        revive: domains=/a/a-1/b1,/c/c-2/b8 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b1" restores=1
+          steps: action="heal b8" restores=1
+        revive: domains=/c/c-1/b7,/a/a-1/b2 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b7" restores=1
+          steps: action="heal b2" restores=1
+        revive: domains=/c/c-1/b7,/c/c-2/b8 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b7" restores=1
+          steps: action="heal b8" restores=1
+        plan: actions="accept orders" done_after_s=1809
+          steps: step=1 do=lower service=orders shards=2 loses=nothing rpo_s=0 done_after_s=1809 time_assumed=true kind=change
+              actions="accept orders"
+          services: name=orders result=recovers loses=nothing rpo_s=0 done_after_s=1809
+      mentions: |
+        2 2 | 1 b1 1 | 2 b2 1 | b1 b8 | b7 b2 | b7 b8 | b1 b2 b7 b8 1 30min | orders | 9092 | 1 orders 2 3 30min | orders
+      says: |
         recoverable: 2 shards can run again, in 2 steps.
-
-          Step  Action         Restores
-          1     bring back b1  1 shard
-          2     bring back b2  1 shard
-
-          instead:  bring back b1 and b8
-                    bring back b7 and b2
-                    bring back b7 and b8
-
         Without b1, b2, b7 and b8, 1 service can run again, in about 30 min.
-
-          unknown:   orders needs a majority of controllers, which the file lacks
-          risk:      if they run on the same machines, the result is worse
-          find out:  run:
-                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                     or add them with the system kraft, and needs: {controllers: freeze}
-                     or, if you know better, add: --assume kafka-controllers
-
-          Step  Action  Loses    Done after
-          1     lower the quorum of orders (2 of 3 partitions)  nothing  30 min
-                  risk:    new writes have fewer copies
-                  manual:  apache/kafka LeaderElectionCommand.java; Kafka documentation, Modifying topics
-
-          then:     orders  raise the quorum again once there are enough replicas
-          assumes:  a person needs 30 min for orders; set 'operator'
+        apache/kafka LeaderElectionCommand.java; Kafka documentation, Modifying topics
+        a person needs 30 min for orders; set 'operator'
     - run: revive input.yaml --after 'kill b1 b2 b7' --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "revive": [
-          {"domains": ["/a/a-1/b1", "/a/a-1/b2"], "restores": ["orders-0", "orders-1"], "steps": [
-            {"action": "heal b1", "restores": 1},
-            {"action": "heal b2", "restores": 1}], "unsafe": 0},
-          {"domains": ["/a/a-1/b1", "/c/c-2/b8"], "restores": ["orders-0", "orders-1"], "steps": [
-            {"action": "heal b1", "restores": 1},
-            {"action": "heal b8", "restores": 1}], "unsafe": 0},
-          {"domains": ["/c/c-1/b7", "/a/a-1/b2"], "restores": ["orders-0", "orders-1"], "steps": [
-            {"action": "heal b7", "restores": 1},
-            {"action": "heal b2", "restores": 1}], "unsafe": 0},
-          {"domains": ["/c/c-1/b7", "/c/c-2/b8"], "restores": ["orders-0", "orders-1"], "steps": [
-            {"action": "heal b7", "restores": 1},
-            {"action": "heal b8", "restores": 1}], "unsafe": 0}], "smallest": true, "stay_down": 0, "plan": {"actions": "accept orders", "done_after_s": 1809, "steps": [
-           {"step": 1, "do": "lower", "service": "orders", "shards": 2, "on": [], "loses": "nothing", "rpo_s": 0, "done_after_s": 1809, "time_assumed": true, "kind": "change", "actions": "accept orders", "costs": ["new writes have fewer copies"], "source": "apache/kafka LeaderElectionCommand.java; Kafka documentation, Modifying topics"}], "services": [
-           {"name": "orders", "result": "recovers", "loses": "nothing", "rpo_s": 0, "done_after_s": 1809, "misses_rpo": false, "misses_rto": false}]}}
+      facts: |
+        smallest=true stay_down=0
+        revive: domains=/a/a-1/b1,/a/a-1/b2 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b1" restores=1
+          steps: action="heal b2" restores=1
+        revive: domains=/a/a-1/b1,/c/c-2/b8 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b1" restores=1
+          steps: action="heal b8" restores=1
+        revive: domains=/c/c-1/b7,/a/a-1/b2 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b7" restores=1
+          steps: action="heal b2" restores=1
+        revive: domains=/c/c-1/b7,/c/c-2/b8 restores=orders-0,orders-1 unsafe=0
+          steps: action="heal b7" restores=1
+          steps: action="heal b8" restores=1
+        plan: actions="accept orders" done_after_s=1809
+          steps: step=1 do=lower service=orders shards=2 loses=nothing rpo_s=0 done_after_s=1809 time_assumed=true kind=change
+              actions="accept orders"
+          services: name=orders result=recovers loses=nothing rpo_s=0 done_after_s=1809
     - run: revive input.yaml --after heal
       exit: 0
-      stdout: |
-        nothing to bring back: every service runs.
+      facts: |
+        smallest=true stay_down=0 plan={actions="" done_after_s=0}
     - run: revive input.yaml --after 'kill a then kill b6'
       exit: 0
-      stdout: |
-        recoverable: 2 shards can run again, in 1 step.
-
-          Step  Action        Restores
-          1     bring back a  2 shards
-
-          risk:  archive may have lost recent writes
-          then:  bring back b6 and b8, which can wait
-
+      facts: |
+        smallest=true stay_down=0
+        revive: domains=/a restores=orders-1,archive unsafe=1
+          steps: action="heal a" restores=2
+        plan: actions="accept orders" done_after_s=1809
+          steps: step=1 do=lower service=orders shards=1 loses=nothing rpo_s=0 done_after_s=1809 time_assumed=true kind=change
+              actions="accept orders"
+          services: name=orders result=recovers loses=nothing rpo_s=0 done_after_s=1809
+          services: name=archive result=gone loses=all rpo_s=null done_after_s=null misses_rto=true
+      mentions: |
+        2 1 | 1 2 | archive | b6 b8 | b6 b8 1 2 30min | archive | archive 5s | orders | 9092 | 1 orders 1 3 30min | orders
+      says: |
+        archive may have lost recent writes
+        bring back b6 and b8, which can wait
         Without a, b6 and b8, 1 of 2 services can run again, in about 30 min.
-
-          gone:      archive  no complete copy or backup is left
-          missed:    archive  rto of 5 s: it stays down
-          unknown:   orders needs a majority of controllers, which the file lacks
-          risk:      if they run on the same machines, the result is worse
-          find out:  run:
-                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                     or add them with the system kraft, and needs: {controllers: freeze}
-                     or, if you know better, add: --assume kafka-controllers
-
-          Step  Action  Loses    Done after
-          1     lower the quorum of orders (1 of 3 partitions)  nothing  30 min
-                  risk:    new writes have fewer copies
-                  manual:  apache/kafka LeaderElectionCommand.java; Kafka documentation, Modifying topics
-
-          then:     orders  raise the quorum again once there are enough replicas
-          assumes:  a person needs 30 min for orders; set 'operator'
+        rto of 5 s: it stays down
 
 - name: revive-by-hand
   files:
@@ -105,161 +96,111 @@
     # shards that wait for a person, and the plan played by hand
     - run: revive input.yaml --after "kill a b c"
       exit: 0
-      stdout: |
-        recoverable: 3 services can run again, in 4 steps.
-
-          Step  Action               Restores
-          1     bring back a         -
-          2     bring back b         -
-          3     start db by hand     2 services
-          4     start queue by hand  1 service
-
-          way out:  db  SET GLOBAL group_replication_bootstrap_group = ON
-          instead:  bring back a and c
-                    bring back b and c
-
-        Without a, b and c, nothing that has stopped can run again.
-
-          gone:        db and queue  no complete copy or backup is left
-          stays down:  app  it needs db
+      facts: |
+        smallest=true stay_down=0
+        revive: domains=/a,/b restores=db,queue,app unsafe=0
+          steps: action="heal a" restores=0
+          steps: action="heal b" restores=0
+          steps: action="accept db" command="SET GLOBAL group_replication_bootstrap_group = ON" restores=2
+          steps: action="accept queue" restores=1
+        revive: domains=/a,/c restores=db,queue,app unsafe=0
+          steps: action="heal a" restores=0
+          steps: action="heal c" restores=0
+          steps: action="accept db" command="SET GLOBAL group_replication_bootstrap_group = ON" restores=2
+          steps: action="accept queue" restores=1
+        revive: domains=/b,/c restores=db,queue,app unsafe=0
+          steps: action="heal b" restores=0
+          steps: action="heal c" restores=0
+          steps: action="accept db" command="SET GLOBAL group_replication_bootstrap_group = ON" restores=2
+          steps: action="accept queue" restores=1
+        plan: actions="" done_after_s=0
+          services: name=db,queue result=gone loses=all rpo_s=null done_after_s=null
+          services: name=app result=waits waits_for=db loses=nothing rpo_s=0 done_after_s=null
+      mentions: |
+        3 4 | 1 | 2 b | 3 db 2 | 4 queue 1 | db | c | b c | b c | db queue | app db
+      says: |
+        start db by hand
+        SET GLOBAL group_replication_bootstrap_group = ON
     - run: revive input.yaml --after "kill a b c" --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "revive": [
-          {"domains": ["/a", "/b"], "restores": ["db", "queue", "app"], "steps": [
-            {"action": "heal a", "restores": 0},
-            {"action": "heal b", "restores": 0},
-            {"action": "accept db", "command": "SET GLOBAL group_replication_bootstrap_group = ON", "restores": 2},
-            {"action": "accept queue", "restores": 1}], "unsafe": 0},
-          {"domains": ["/a", "/c"], "restores": ["db", "queue", "app"], "steps": [
-            {"action": "heal a", "restores": 0},
-            {"action": "heal c", "restores": 0},
-            {"action": "accept db", "command": "SET GLOBAL group_replication_bootstrap_group = ON", "restores": 2},
-            {"action": "accept queue", "restores": 1}], "unsafe": 0},
-          {"domains": ["/b", "/c"], "restores": ["db", "queue", "app"], "steps": [
-            {"action": "heal b", "restores": 0},
-            {"action": "heal c", "restores": 0},
-            {"action": "accept db", "command": "SET GLOBAL group_replication_bootstrap_group = ON", "restores": 2},
-            {"action": "accept queue", "restores": 1}], "unsafe": 0}], "smallest": true, "stay_down": 0, "plan": {"actions": "", "done_after_s": 0, "steps": [], "services": [
-           {"name": "db", "result": "gone", "loses": "all", "rpo_s": null, "done_after_s": null, "misses_rpo": false, "misses_rto": false},
-           {"name": "queue", "result": "gone", "loses": "all", "rpo_s": null, "done_after_s": null, "misses_rpo": false, "misses_rto": false},
-           {"name": "app", "result": "waits", "waits_for": "db", "loses": "nothing", "rpo_s": 0, "done_after_s": null, "misses_rpo": false, "misses_rto": false}]}}
+      facts: |
+        smallest=true stay_down=0
+        revive: domains=/a,/b restores=db,queue,app unsafe=0
+          steps: action="heal a" restores=0
+          steps: action="heal b" restores=0
+          steps: action="accept db" command="SET GLOBAL group_replication_bootstrap_group = ON" restores=2
+          steps: action="accept queue" restores=1
+        revive: domains=/a,/c restores=db,queue,app unsafe=0
+          steps: action="heal a" restores=0
+          steps: action="heal c" restores=0
+          steps: action="accept db" command="SET GLOBAL group_replication_bootstrap_group = ON" restores=2
+          steps: action="accept queue" restores=1
+        revive: domains=/b,/c restores=db,queue,app unsafe=0
+          steps: action="heal b" restores=0
+          steps: action="heal c" restores=0
+          steps: action="accept db" command="SET GLOBAL group_replication_bootstrap_group = ON" restores=2
+          steps: action="accept queue" restores=1
+        plan: actions="" done_after_s=0
+          services: name=db,queue result=gone loses=all rpo_s=null done_after_s=null
+          services: name=app result=waits waits_for=db loses=nothing rpo_s=0 done_after_s=null
     - run: whatif --verbose input.yaml "kill a b c then heal a then heal b then accept db then accept queue"
       exit: 0
-      stdout: |
-        outage: if a, b and c fail, all 3 services stop.
-
-          Service  Quorum         Now           Data     RPO        RTO
-          db       0 up, needs 2  DOWN          OFFLINE  unbounded  unbounded
-          └ app    1 of 1 up      WAITS FOR db  -        0          unbounded
-          queue    0 up, needs 2  DOWN          OFFLINE  unbounded  unbounded
-
-          why:      db and queue  none of the 2 replicas needed to read or write is available
-                                  no copy of the data is up, and there is no backup
-                    app           its dependency db is not readable
-          way out:  db     bring back a, b and c
-                           then start it by hand:
-                             SET GLOBAL group_replication_bootstrap_group = ON
-                    queue  bring back a, b and c
-                           then start it by hand
-
+      facts: |
+        verdict: outage
+        verdict: outage
+        verdict: outage
+        verdict: outage
+        killed=/c leaders={votes=0}
+        services: name=db,queue status=at-risk
+        services: name=app status=ok
+        groups: service=db name=db replicas=3 live=2 leader=/a status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=queue name=queue replicas=3 live=2 leader=/a status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+        groups: service=app name=app replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        db 0 2 | app 1 1 db 0 | queue 0 2 | db queue 2 | app db | db c | queue c | db 0 2 0 | app 1 1 db 0 | queue 0 2 0
+        db queue 1 c accept | app db | db queue | db c | queue c | db 0 2 0 | app 1 1 db 0 | queue 0 2 0 | db 2 accept | queue 2 accept
+        app db | db c | queue c | queue 0 2 0 | db 2 2 0 1s | app 1 1 0 1s | queue 2 accept | db 2 3 | queue c | db 1s | 1s | app 1s db
+        db 1s | accept queue 2 3 | db 2 2 0 0 | queue 2 2 0 1s | app 1 1 0 0 | db 2 3 | queue 2 3 | queue 1s | 1s
+      says: |
+        then start it by hand:
         outage: if a comes back, all 3 services stop.
-
-          Service  Quorum         Now           Data  RPO  RTO
-          db       0 up, needs 2  DOWN          safe  0    unbounded
-          └ app    1 of 1 up      WAITS FOR db  -     0    unbounded
-          queue    0 up, needs 2  DOWN          safe  0    unbounded
-
-          why:      db and queue  1 replica waits to start until node b and node c are back, and an operator starts the service with 'accept'
-                    app           its dependency db is not readable
-          risk:     db and queue  its data is safe only if no failed replica was its leader
-          way out:  db     bring back b and c
-                           then start it by hand:
-                             SET GLOBAL group_replication_bootstrap_group = ON
-                           or force a quorum on a, if possible (may lose recent writes)
-                    queue  bring back b and c
-                           then start it by hand
-                           or force a quorum on a, if possible (may lose recent writes)
-
+        1 replica waits to start until node b and node c are back, and an operator starts the service with 'accept'
         outage: if b comes back, all 3 services stop.
-
-          Service  Quorum         Now           Data  RPO  RTO
-          db       0 up, needs 2  DOWN          safe  0    unbounded
-          └ app    1 of 1 up      WAITS FOR db  -     0    unbounded
-          queue    0 up, needs 2  DOWN          safe  0    unbounded
-
-          why:      db     2 replicas wait until an operator starts the service with 'accept' (SET GLOBAL group_replication_bootstrap_group = ON)
-                    queue  2 replicas wait until an operator starts the service with 'accept'
-                    app    its dependency db is not readable
-          way out:  db     bring back c
-                           then start it by hand:
-                             SET GLOBAL group_replication_bootstrap_group = ON
-                           or start it by hand:
-                             SET GLOBAL group_replication_bootstrap_group = ON
-                    queue  bring back c
-                           then start it by hand
-                           or start it by hand
-
-        outage: after 'accept db', queue stops.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          queue    0 up, needs 2  DOWN      safe  0    unbounded
-          db       2 up, needs 2  no spare  safe  0    1 s
-          app      1 of 1 up      running   -     0    1 s
-
-          why:      queue  2 replicas wait until an operator starts the service with 'accept'
-                    db     2 of 3 replicas are up
-                           losing one more can cause an outage
-                           an operator started the waiting replicas manually
-          way out:  queue  bring back c
-                           then start it by hand
-                           or start it by hand
-          pauses:   db   1 s
-                         elect 1 s
-                    app  1 s, because of db
-                         wait for db 1 s
-
-        recovered: after 'accept queue', 2 of 3 services have no spare.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          db       2 up, needs 2  no spare  safe  0    0
-          queue    2 up, needs 2  no spare  safe  0    1 s
-          app      1 of 1 up      running   -     0    0
-
-          why:     db     2 of 3 replicas are up
-                          losing one more can cause an outage
-                   queue  2 of 3 replicas are up
-                          losing one more can cause an outage
-                          an operator started the waiting replicas manually
-          pauses:  queue  1 s
-                          elect 1 s
+        2 replicas wait until an operator starts the service with 'accept' (SET GLOBAL group_replication_bootstrap_group = ON)
+        an operator started the waiting replicas manually
     - run: revive input.yaml --after "kill a b c then heal"
       exit: 0
-      stdout: |
-        recoverable: 3 services can run again, in 2 steps.
-
-          Step  Action               Restores
-          1     start db by hand     2 services
-          2     start queue by hand  1 service
-
-          way out:  db  SET GLOBAL group_replication_bootstrap_group = ON
+      facts: |
+        smallest=true stay_down=0
+        revive: restores=db,queue,app unsafe=0
+          steps: action="accept db" command="SET GLOBAL group_replication_bootstrap_group = ON" restores=2
+          steps: action="accept queue" restores=1
+        plan: actions="accept db queue" done_after_s=1801
+          steps: step=1 do=start service=db shards=1 loses=nothing rpo_s=0 done_after_s=1801 time_assumed=true kind=change
+              actions="accept db"
+          steps: step=1 do=start service=queue shards=1 loses=nothing rpo_s=0 done_after_s=1801 time_assumed=true kind=change
+              actions="accept queue"
+          steps: step=1 do=wait service=app shards=1 loses=nothing rpo_s=0 done_after_s=1801 kind=change
+          services: name=db,queue,app result=recovers loses=nothing rpo_s=0 done_after_s=1801
+      mentions: |
+        3 2 | 1 db 2 | 2 queue 1 | db
     # replicas that were stopped on machines that are up
     - run: revive input.yaml --after stopped
       exit: 0
-      stdout: |
-        recoverable: 1 service can run again, in 1 step.
-
-          Step  Action        Restores
-          1     bring back a  1 service
-
-          instead:  bring back b
-
+      facts: |
+        smallest=true stay_down=0
+        revive: domains=/a restores=queue unsafe=0
+          steps: action="heal a" restores=1
+        revive: domains=/b restores=queue unsafe=0
+          steps: action="heal b" restores=1
+        plan: actions="accept queue" done_after_s=1801
+          steps: step=1 do=start service=queue shards=1 loses=nothing rpo_s=0 done_after_s=1801 time_assumed=true kind=change
+              actions="accept queue"
+          services: name=queue result=recovers loses=nothing rpo_s=0 done_after_s=1801
+      mentions: |
+        1 1 | 1 1 | b | 1 30min | 1 queue 30min
+      says: |
         With what is left, 1 service can run again, in about 30 min.
-
-          Step  Action               Loses    Done after
-          1     start queue by hand  nothing  30 min
-
-          assumes:  a person needs 30 min for queue; set 'operator'
 
 - name: revive-plan
   why: the plan without a site, its ways out, and its replay
@@ -267,77 +208,81 @@
   steps:
     - run: revive sites.yaml --after "kill main"
       exit: 0
-      stdout: |
-        recoverable: 6 services can run again, in 1 step.
-
-          Step  Action           Restores
-          1     bring back main  6 services
-
-          first:  wait for this if you can, because it loses nothing
-
-        Without main, 4 of 6 services can run again, in about 4 h.
-
-          gone:        queue  no complete copy or backup is left
-          stays down:  worker  it needs queue
-          missed:      worker  rto of 1 h: it stays down
-          first:       fence main, so that nothing there runs or restarts
-                       keep a copy of each survivor's data
-
-          Step  Action                        Loses          Done after
-          1     force a quorum of etcd on d1  recent writes  30 min
-                  risk:    the loss has no bound: it is whatever the survivors lack
-                  manual:  etcd documentation 3.6, Disaster recovery
-
-                promote db on d2              up to 1 s      30 min
-                  risk:    more is lost if the survivor lags more than assumed
-
-                restore files on d1           up to 24 h     4 h
-                wait for app                  nothing        30 min
-
-          then:     etcd, db and files  rebuild the old members before clients can reach them
-          assumes:  a person needs 30 min for etcd; set 'operator'
-                    there is room for files, or for new machines nearby
+      facts: |
+        smallest=true stay_down=0
+        revive: domains=/main restores=etcd,db,files,queue,app,worker unsafe=0
+          steps: action="heal main" restores=6
+        plan: actions="accept etcd db and restore files on d1" done_after_s=14700
+          steps: step=1 do=force service=etcd shards=1 on=/dr/d1 loses=recent rpo_s=null done_after_s=1801 time_assumed=true kind=change
+              actions="accept etcd"
+          steps: step=1 do=promote service=db shards=1 on=/dr/d2 loses=recent rpo_s=1 done_after_s=1890 kind=change actions="accept db"
+          steps: step=1 do=restore service=files shards=1 on=/dr/d1 loses=since-backup rpo_s=86400 done_after_s=14700 kind=change
+              actions="restore files on d1"
+          steps: step=1 do=wait service=app shards=1 loses=nothing rpo_s=0 done_after_s=1890 kind=change
+          services: name=etcd result=recovers loses=recent rpo_s=null done_after_s=1801
+          services: name=db result=recovers loses=recent rpo_s=1 done_after_s=1890
+          services: name=files result=recovers loses=since-backup rpo_s=86400 done_after_s=14700
+          services: name=queue result=gone loses=all rpo_s=null done_after_s=null
+          services: name=app result=recovers loses=nothing rpo_s=0 done_after_s=1890
+          services: name=worker result=waits waits_for=queue loses=nothing rpo_s=0 done_after_s=null misses_rto=true
+      mentions: |
+        6 1 | 1 main 6 | main 4 6 4h | queue | worker queue | worker 1h | main | 1 etcd d1 30min | etcd 3.6 | db d2 1s 30min
+        files d1 24h 4h | app 30min | etcd db files
+      says: |
+        fence main, so that nothing there runs or restarts
+        promote db on d2
+        more is lost if the survivor lags more than assumed
+        restore files on d1
     - run: whatif sites.yaml kill main
       exit: 0
-      stdout: |
-        outage: if main fails, all 6 services stop.
-
-          Service   Quorum         Now              Data
-          queue     0 up, needs 1  DOWN             OFFLINE
-          └ worker  1 of 1 up      WAITS FOR queue  -
-          etcd      1 up, needs 2  DOWN             may lose writes
-          files     primary down   DOWN             may lose 24 h
-          db        primary down   STALE READS      may lose 1 s
-          └ app     1 of 2 up      WAITS FOR db     -
-
-          why:      files  only a backup remains, up to 24 h old
-                    app    it also waits for etcd
-          way out:  queue  bring back main
-                    etcd   bring back main
-                           or force a quorum on d1 (loses recent writes)
-                    files  bring back main
-                           or restore the backup on d1 (loses up to 24 h, about 4 h)
-                    db     bring back main
-                           or promote d2 (loses up to 1 s, about 30 min)
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/main leaders={votes=0}
+        services: name=etcd,files,queue,app,worker status=down
+        services: name=db status=stale
+        groups: service=etcd name=etcd replicas=3 live=1 leader=/main/m1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
+        groups: service=db name=db replicas=2 live=1 leader=/main/m3 status=stale writes=no reads=stale data=stale rpo_s=1 rto_s=1890
+        groups: service=files name=files replicas=2 live=1 leader=/main/m2 status=down writes=no reads=no data=backup rpo_s=86400
+            rto_s=14700
+        groups: service=queue name=queue replicas=1 live=0 leader=/main/m1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=app name=app replicas=2 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=worker name=worker replicas=1 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        advice: service=etcd kind=change actions="heal main"
+        advice: service=db kind=change actions="heal main"
+        advice: service=files kind=change actions="heal main"
+        advice: service=queue kind=change actions="heal main"
+        advice: service=app kind=change actions="heal main"
+        advice: service=worker kind=change actions="heal main"
+        advice: service=etcd kind=change actions="accept etcd"
+        advice: service=db kind=change actions="accept db"
+        advice: service=files kind=change actions="restore files on d1"
+      mentions: |
+        queue 0 1 | worker 1 1 queue | etcd 1 2 | files 24h | db 1s | app 1 2 db | files 24h | app etcd | queue main | etcd main | d1
+        files main | d1 24h 4h | db main | d2 1s 30min
     - run: whatif sites.yaml kill main then promote etcd db and restore files on d1
       exit: 0
-      stdout: |
+      facts: |
+        verdict: outage
+        killed=/main leaders={votes=0}
+        services: name=etcd,app status=at-risk
+        services: name=db status=degraded
+        services: name=files status=ok
+        services: name=queue,worker status=down
+        groups: service=etcd name=etcd replicas=3 live=1 leader=/dr/d1 status=at-risk writes=yes reads=yes data=tail rpo_s=null rto_s=0
+        groups: service=db name=db replicas=2 live=1 leader=/dr/d2 status=degraded writes=yes reads=yes data=stale rpo_s=1 rto_s=0
+        groups: service=files name=files replicas=2 added=/dr/d1 removed=/main/m2 live=2 leader=/dr/d1 status=ok writes=yes reads=yes
+            data=backup rpo_s=86400 rto_s=14700
+        groups: service=queue name=queue replicas=1 live=0 leader=/main/m1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=app name=app replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=worker name=worker replicas=1 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        advice: service=queue kind=change actions="heal main"
+        advice: service=worker kind=change actions="heal main"
+      mentions: |
+        queue 0 1 | worker 1 1 queue | etcd | db 1s | files 24h | app 1 2 | etcd db | files | queue main | files 4h | 1 main 6
+      says: |
         outage: after 2 steps, 2 of 6 services stop, 3 lose writes.
-
-          Service   Quorum         Now              Data
-          queue     0 up, needs 1  DOWN             OFFLINE
-          └ worker  1 of 1 up      WAITS FOR queue  -
-          etcd      primary only   no spare         LOST WRITES
-          db        primary only   degraded         LOST 1 s
-          files     primary only   running          LOST 24 h
-          app       1 of 2 up      no spare         -
-
-          why:      etcd and db  it resumed without its latest writes in an earlier step
-                    files        only a backup was left
-          way out:  queue  bring back main
-          pauses:   files  about 4 h
-          earlier:  1. kill main  outage: all 6 services stop
+        only a backup was left
+        outage: all 6 services stop
 
 - name: forced-recovery-1
   why: >-

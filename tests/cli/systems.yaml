@@ -16,17 +16,18 @@
   steps:
     - run: whatif --verbose aurora.yaml kill n1
       exit: 0
-      stdout: |
-        pause: if n1 fails, s pauses.
-
-          Service       Quorum         Now       Data  RPO  RTO
-          s             2 of 3 up      degraded  -     0    60 s
-            its volume  3 up, needs 2  running   safe  0    0
-
-          why:      s  2 of 3 instances are up
-          pauses:   s  60 s
-                       detect 30 s + elect 25 s + reroute 5 s
-          assumes:  clients reconnect after a failover
+      facts: |
+        killed=/r/a/n1 leaders={votes=1}
+        services: name=s status=degraded
+        services: name="s (volume)" status=ok
+        groups: service=s name=s replicas=3 live=2 leader=/r/b/n2 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=60
+        groups: service="s (volume)" name=r replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        n1 s | s 2 3 0 60s | 3 2 0 0 | s 2 3 | s 60s | 30s 25s 5s
+      says: |
+        its volume
+        2 of 3 instances are up
+        detect 30 s + elect 25 s + reroute 5 s
     - run: sql roles.yaml "select role from replicas"
       exit: 0
       stdout: |

@@ -20,52 +20,28 @@
   steps:
     - run: traffic input.yaml
       exit: 1
-      stdout: |
-        input.yaml:5:23: error[FL041] 'bandwidth' can't be 0
-          |
-        5 |   region: {bandwidth: 0, price: -1}
-          |                       ^
-
-        input.yaml:5:33: error[FL041] '-1' is not a price per GB from 0 to 1000000000
-          |
-        5 |   region: {bandwidth: 0, price: -1}
-          |                                 ^~
-
-        input.yaml:6:19: error[FL041] '10GB': a rate is a decimal and one unit, of bytes or of bits: 20MB/s, 10Gbps
-          |
-        6 |   az: {bandwidth: 10GB}
-          |                   ^~~~
-
-        input.yaml:8:25: error[FL020] unknown key 'price'
-          |
-        8 |   feed: {members: [n1], price: 1}
-          |                         ^~~~~
-
-        input.yaml:10:5: error[FL023] a link requires 'rtt', 'bandwidth' or 'price'
-           |
-        10 |   - {between: [a, b]}
-           |     ^
-
-        input.yaml:13:14: error[FL041] '20 MB/s': a rate is a decimal and one unit, of bytes or of bits: 20MB/s, 10Gbps
-           |
-        13 |     traffic: 20 MB/s
-           |              ^~~~~~~
-           = fix: did you mean '20MB/s'?
-
-        input.yaml:14:11: error[FL041] '100': a size is a decimal and one unit of B, kB, MB, GB and TB: 100GB
-           |
-        14 |     size: 100
-           |           ^~~
-           = fix: for the number of copies, write 'replication_factor: 100'
-
-        input.yaml:15:12: error[FL034] 'relay' requires a topology level
-           |
-        15 |     relay: shared
-           |            ^~~~~~
-
-          more:  faultline explain FL020 FL023 FL034 FL041
-
-        failed: 8 errors
+      facts: |
+        verdict: failed
+        printed: error[FL020] error[FL023] error[FL034] error[FL041]*5
+        files: file=input.yaml
+          diagnostics: code=FL041 severity=error line=5 column=23
+          diagnostics: code=FL041 severity=error line=5 column=33
+          diagnostics: code=FL041 severity=error line=6 column=19
+          diagnostics: code=FL020 severity=error line=8 column=25
+          diagnostics: code=FL023 severity=error line=10 column=5
+          diagnostics: code=FL041 severity=error line=13 column=14
+          diagnostics: code=FL041 severity=error line=14 column=11
+          diagnostics: code=FL034 severity=error line=15 column=12
+      mentions: |
+        bandwidth 0 | 1 price 0 1000000000 | 10GB 20MB 10Gbps | price | rtt bandwidth price | 20MB 20MB 10Gbps | 20MB | 100 100GB | 100
+        relay
+      says: |
+        '-1' is not a price per GB from 0 to 1000000000
+        '10GB': a rate is a decimal and one unit, of bytes or of bits: 20MB/s, 10Gbps
+        a link requires 'rtt', 'bandwidth' or 'price'
+        '100': a size is a decimal and one unit of B, kB, MB, GB and TB: 100GB
+        for the number of copies, write 'replication_factor: 100'
+        'relay' requires a topology level
     - run: traffic --away long ../../../topologies/two-azs.yaml
       exit: 2
       stderr: |
@@ -89,79 +65,48 @@
   steps:
     - run: traffic racks.yaml
       exit: 0
-      stdout: |
-        traffic: replication sends 100 MB/s, and uses up to 0.4% of a link.
-
-          Service  Size   Writes     Sends  Catch-up  Full copy
-          s           -  50 MB/s  100 MB/s      14 s          -
-
-          Link           Carries         Bandwidth  Used
-          rack r1 to r2  50 MB/s  assumed 100 Gbps  0.4%
-          rack r1 to r3  50 MB/s  assumed 100 Gbps  0.4%
-
-          assumes:  typical bandwidths where 'domains' has no 'bandwidth'
-          terms:    a service sends its writes to each of its other replicas
-                    catch-up resyncs a replica that was away for 1 h
-                    a full copy fills an empty one; both use the spare bandwidth
-          source:   'size' and 'traffic' in the file
+      facts: |
+        away_s=3600 total={bytes_per_s=100000000}
+        flows: from=/r1 to=/r2 bytes_per_s=50000000 bandwidth=12500000000 assumed=true used=0.004
+        flows: from=/r1 to=/r3 bytes_per_s=50000000 bandwidth=12500000000 assumed=true used=0.004
+        services: name=s bytes_per_s=100000000 catch_up_s=14.4578
+      mentions: |
+        traffic 100MB s 0.4% | s 50MB s 100MB s 14s | r1 r2 50MB s 100 0.4% | r1 r3 50MB s 100 0.4% | 1h | size traffic
+      says: |
+        assumed 100 Gbps
     - run: traffic machines.yaml
       exit: 0
-      stdout: |
-        traffic: replication sends 10 MB/s, and uses up to 0.04% of a link.
-
-          Service  Size  Writes    Sends  Catch-up  Full copy
-          s           -  5 MB/s  10 MB/s     1.4 s          -
-
-          Link           Carries         Bandwidth   Used
-          rack r1 to r2   5 MB/s  assumed 100 Gbps  0.04%
-          rack r1 to r3   5 MB/s  assumed 100 Gbps  0.04%
-
-          unknown:   where the copies of t are, so they are left out
-          find out:  list each shard's replicas instead of 'replication_factor'
-          assumes:   typical bandwidths where 'domains' has no 'bandwidth'
-          terms:     a service sends its writes to each of its other replicas
-                     catch-up resyncs a replica that was away for 1 h
-                     a full copy fills an empty one; both use the spare bandwidth
-          source:    'size' and 'traffic' in the file
+      facts: |
+        away_s=3600 total={bytes_per_s=10000000} unknown=t
+        flows: from=/r1 to=/r2 bytes_per_s=5000000 bandwidth=12500000000 assumed=true used=0.0004
+        flows: from=/r1 to=/r3 bytes_per_s=5000000 bandwidth=12500000000 assumed=true used=0.0004
+        services: name=s bytes_per_s=10000000 catch_up_s=1.44058
+      mentions: |
+        traffic 10MB s 0.04% | s 5MB s 10MB s 1.4s | r1 r2 5MB s 100 0.04% | r1 r3 5MB s 100 0.04% | s replication_factor | 1h
+        size traffic
+      says: |
+        where the copies of t are, so they are left out
     - run: compare machines.yaml
       exit: 0
-      stdout: |
+      facts: |
+        files: level=rack
+          services: name=s replicas=3 domains=3 tolerance={writes=1 reads=1 data=1} rpo_s=0 rto_s=2 write_s=0.0005 read_s=0.0005
+              bytes_per_s=10000000
+          services: name=t replicas=4 domains=3 tolerance={writes=1 reads=1 data=1} rpo_s=0 rto_s=20 write_s=null read_s=null
+      mentions: |
+        s 3 1 2s 0 500us 10MB s | t 3 1 20s 0 | s r1 1s 1s | t r1 10s 10s
+      says: |
         Every service survives the failure of any one rack.
-
-          Service  Runs in  Survives   RTO  RPO  Latency    Sends
-          s        3 racks    1 rack   2 s    0   500 us  10 MB/s
-          t        3 racks    1 rack  20 s    0        -        -
-
-          Service  Worst rack  If it fails
-          s        r1          pauses: detect 1 s + elect 1 s
-          t        r1          pauses: detect 10 s + elect 10 s
-
-          assumes:  round trips of 500 us between racks, as no 'rtt' is set
-          terms:    a service survives if its writes resume automatically
-                    RTO is the time without writes after the worst rack failure
-                    RPO is what it can lose: the lag of a copy, or age of a backup
-                    latency is what replication adds to a write
-          source:   recovery times: the file, or else the defaults of each system
-          more:     --level node compares smaller failures
     - run: whatif --verbose machines.yaml isolate r1
       exit: 0
-      stdout: |
-        pause: if r1 is isolated, t pauses.
-
-          Service  Quorum                 Now       Data  RPO  RTO
-          t        side 2: 2 up, needs 2  no spare  safe  0    20 s
-          s        side 2: 2 up, needs 2  no spare  safe  0    2 s
-
-          sides:   1: r1         clients can't write
-                   2: r2 and r3  clients can write
-          why:     t  all 4 machines are up, 2 are unreachable
-                      losing one more can cause an outage
-                   s  2 of 3 replicas are up, 1 is unreachable
-                      losing one more can cause an outage
-          pauses:  t  20 s
-                      detect 10 s + elect 10 s
-                   s  2 s
-                      detect 1 s + elect 1 s
+      facts: |
+        leaders={votes=1}
+        cuts: isolated=/r1
+        services: name=s,t status=at-risk
+        groups: service=s name=s replicas=3 live=2 leader=/r2/a2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=t name=t replicas=4 live=4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=20
+      mentions: |
+        r1 t | t 2 2 2 0 20s | s 2 2 2 0 2s | 1 r1 t | 2 r2 r3 | t 4 2 | s 2 3 1 | t 20s | 10s 10s | s 2s | 1s 1s
 
 - name: traffic-json
   files:

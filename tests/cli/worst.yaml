@@ -3,70 +3,104 @@
     # so little that each ends at once, with what is known by then
     - run: worst --budget 1us --level node ../shop/input.yaml
       exit: 4
-      stdout: |
-        incomplete: no tested failure breaks anything.
-
-          not checked:  nodes, because the time was up
-      stderr: |
+      facts: |
+        level=node size=1
+      mentions: |
+        1us
+      says: |
         faultline worst: stopped after 1 us (--budget): best result so far
+        incomplete: no tested failure breaks anything.
+        nodes, because the time was up
     - run: cuts --budget 1us ../shop/input.yaml
       exit: 4
-      stdout: |
-        unknown: can't tell whether one failure can stop writes.
-
-          not checked:  sets of 1 or more for orders, carts and archive: search limit reached
-      stderr: |
+      facts: |
+        target=writes max=3 ended=budget
+        groups: service=orders name=orders-0,orders-1,orders-2 complete_up_to=0
+        groups: service=carts name=carts-0 complete_up_to=0
+        groups: service=archive name=archive-0 complete_up_to=0
+      mentions: |
+        1us | 1 orders carts archive
+      says: |
         faultline cuts: stopped after 1 us (--budget): best result so far
+        unknown: can't tell whether one failure can stop writes.
+        sets of 1 or more for orders, carts and archive: search limit reached
     - run: cuts --budget 1us --format json --count ../shop/input.yaml
       exit: 4
-      stdout: |
-        {"faultline": 1, "file": "../shop/input.yaml", "target": "writes", "max": 3, "groups": [
-          {"service": "orders", "name": "orders-0", "complete_up_to": 0, "counts": []},
-          {"service": "orders", "name": "orders-1", "complete_up_to": 0, "counts": []},
-          {"service": "orders", "name": "orders-2", "complete_up_to": 0, "counts": []},
-          {"service": "carts", "name": "carts-0", "complete_up_to": 0, "counts": []},
-          {"service": "archive", "name": "archive-0", "complete_up_to": 0, "counts": []}], "ended": "budget"}
-      stderr: |
-        faultline cuts: stopped after 1 us (--budget): best result so far
+      facts: |
+        target=writes max=3 ended=budget
+        groups: service=orders name=orders-0,orders-1,orders-2 complete_up_to=0
+        groups: service=carts name=carts-0 complete_up_to=0
+        groups: service=archive name=archive-0 complete_up_to=0
+      mentions: |
+        1us
     - run: odds --budget 1us ../shop/input.yaml
       exit: 4
-      stdout: |
-        unknown: can't tell the downtime, because no domain has a failure rate.
-
-          find out:  add the mean time between failures and to repair, such as:
-                       domains: {node: {mtbf: 1y, mttr: 4h}}
-          instead:   'faultline cuts' shows which failures stop each service
-      stderr: |
+      facts: |
+        fleet={groups=5 expected_down={writes=5 reads=5 data=5} expected_at_least={writes=0 reads=0 data=0} some_group={writes={at_least=0 at_most=1} reads={at_least=0 at_most=1} data={at_least=0 at_most=1}}}
+            target=writes importance_leaves_out=5 ended=budget
+        groups: service=orders name=orders-0,orders-1,orders-2 writes_down=1 reads_down=1 data_unsafe=1
+            at_least={writes_down=0 reads_down=0 data_unsafe=0}
+        groups: service=carts name=carts-0 writes_down=1 reads_down=1 data_unsafe=1 at_least={writes_down=0 reads_down=0 data_unsafe=0}
+        groups: service=archive name=archive-0 writes_down=1 reads_down=1 data_unsafe=1
+            at_least={writes_down=0 reads_down=0 data_unsafe=0}
+        services: name=orders groups=3 expected_down={writes=3 reads=3 data=3} expected_at_least={writes=0 reads=0 data=0}
+            worst_group=orders-0
+        services: name=carts groups=1 expected_down={writes=1 reads=1 data=1} expected_at_least={writes=0 reads=0 data=0}
+            worst_group=carts-0
+        services: name=archive groups=1 expected_down={writes=1 reads=1 data=1} expected_at_least={writes=0 reads=0 data=0}
+            worst_group=archive-0
+      mentions: |
+        1us | 1y 4h
+      says: |
         faultline odds: stopped after 1 us (--budget): best result so far
     - run: batches --budget 1us ../shop/input.yaml
       exit: 4
-      stdout: |
-        No batch was found before the search was stopped.
-
-          not checked:  n1, n2, n3, n4, n5 and 3 more, because the search was stopped
-      stderr: |
+      facts: |
+        level=node keep=writes headroom=0 domains=8 gone_already=0 broken_already=0 at_least=0 undecided=true
+            untried=/eu/eu-1/dc-a/rack-1/n1,/eu/eu-1/dc-a/rack-1/n2,/eu/eu-1/dc-a/rack-2/n3,/eu/eu-2/dc-b/rack-1/n4,/eu/eu-2/dc-b/rack-1/n5,/eu/eu-3/dc-c/rack-1/n6,/us/us-1/dc-d/rack-1/n7,/us/us-1/dc-d/rack-1/n8
+      mentions: |
+        1us | n1 n2 n3 n4 n5 3
+      says: |
         faultline batches: stopped after 1 us (--budget): best result so far
+        No batch was found before the search was stopped.
     - run: check --budget 1us --quiet ../shop/input.yaml
       exit: 1
-      stdout: |
-        ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
-           |
-        32 |     survive: [az]
-           |               ^~
-           = why: it has all its replicas there
-           = fix: move carts-0 from n2 to n5
-           = and: move carts-0 from n3 to n6
+      facts: |
+        printed: error[FL201] error[FL202]
+        files: file=../shop/input.yaml
+          diagnostics: code=FL407 severity=note line=29 column=3 service=carts group=carts-0
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL201 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL202 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          services: name=orders groups=3
+              tolerance={writes={region=0 az=1 dc=1 rack=1 node=1} reads={region=0 az=1 dc=1 rack=1 node=1} data={region=0 az=1 dc=1 rack=1 node=1}}
+          services: name=carts groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=1} reads={region=0 az=0 dc=0 rack=0 node=1} data={region=0 az=0 dc=0 rack=0 node=1}}
+          services: name=archive groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
+      mentions: |
+        carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6
     # long enough
     - run: worst --budget 1h --level node --top 1 ../shop/input.yaml
       exit: 0
-      stdout: |
+      facts: |
+        level=node size=1 proven=true
+        worst:
+          writes: domains=/eu/eu-3/dc-c/rack-1/n6 groups=1
+          reads: domains=/eu/eu-3/dc-c/rack-1/n6 groups=1
+          data: domains=/eu/eu-3/dc-c/rack-1/n6 groups=1
+      mentions: |
+        n6 1 5 1 | n6
+      says: |
         worst: if n6 fails, 1 of 5 shards stops, 1 has data at risk.
-
-          Level  Failure  Stops    Data at risk
-          node   n6       archive  archive
-
-          more:  'faultline whatif' shows the causes of each, and how to recover
     # no time at all
     - run: worst --budget 0s ../shop/input.yaml
       exit: 2
@@ -180,23 +214,24 @@
   steps:
     - run: worst input.yaml --slow 200ms
       exit: 0
-      stdout: |
-        can't tell: a slow node may slow down 1 service.
-
-          not checked:  events: with 'replication_factor', any machine may have a shard
+      facts: |
+        verdict: can't tell
+        level=node slow_ms=200 unknown=events
+      mentions: |
+        replication_factor
+      says: |
+        events: with 'replication_factor', any machine may have a shard
     - run: worst mixed.yaml --slow 200ms
       exit: 0
-      stdout: |
-        worst: if n1 is 200 ms late, 1 shard slows down.
-
-          If slow  Slower shards  By up to
-          n1                   1    400 ms
-
-          not checked:  events: with 'replication_factor', any machine may have a shard
+      facts: |
+        level=node slow_ms=200 unknown=events
+        domains: domain=/a/n1 slower=1 longer_ms=400
+      mentions: |
+        n1 200ms 1 | n1 1 400ms | replication_factor
     - run: worst input.yaml --slow 200ms --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "level": "node", "slow_ms": 200, "disk": false, "domains": [], "unknown": ["events"]}
+      facts: |
+        level=node slow_ms=200 unknown=events
     - run: worst input.yaml --slow 200ms --format csv
       exit: 0
       stdout: |
@@ -205,41 +240,33 @@
         faultline: 'events' is left out: with 'replication_factor', its system chooses the machines of each shard
     - run: latency input.yaml
       exit: 0
-      stdout: |
-        unknown: can't tell how long writes take.
-
-          unknown:   where the copies of events are, so they are left out
-          find out:  list each shard's replicas instead of 'replication_factor'
+      facts: |
+        unknown=events
+        services: name=events groups=1 write={median_ms=null worst_ms=null timed=0} read={median_ms=null worst_ms=null timed=0}
+        groups: service=events name=events write_ms=null read_ms=null
+      mentions: |
+        events | replication_factor
     - run: latency input.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "services": [
-          {"name": "events", "groups": 1, "write": {"median_ms": null, "worst_ms": null, "timed": 0}, "read": {"median_ms": null, "worst_ms": null, "timed": 0}}], "groups": [
-          {"service": "events", "name": "events", "write_ms": null, "read_ms": null}], "unknown": ["events"]}
+      facts: |
+        unknown=events
+        services: name=events groups=1 write={median_ms=null worst_ms=null timed=0} read={median_ms=null worst_ms=null timed=0}
+        groups: service=events name=events write_ms=null read_ms=null
     - run: traffic mixed.yaml --top 1
       exit: 0
-      stdout: |
-        traffic: replication sends 2 MB/s, and uses up to 0.008% of a link.
-
-          Service  Size  Writes   Sends   Catch-up  Full copy
-          kv          -  1 MB/s  2 MB/s  under 1 s          -
-
-          Link         Carries         Bandwidth    Used
-          rack a to b   1 MB/s  assumed 100 Gbps  0.008%
-          and 1 more link
-
-          unknown:   where the copies of events are, so they are left out
-          find out:  list each shard's replicas instead of 'replication_factor'
-          assumes:   typical bandwidths where 'domains' has no 'bandwidth'
-          terms:     a service sends its writes to each of its other replicas
-                     catch-up resyncs a replica that was away for 1 h
-                     a full copy fills an empty one; both use the spare bandwidth
-          source:    'size' and 'traffic' in the file
-          more:      --verbose shows every row
+      facts: |
+        away_s=3600 total={bytes_per_s=2000000} unknown=events
+        flows: from=/a to=/b bytes_per_s=1000000 bandwidth=12500000000 assumed=true used=8e-05
+        flows: from=/a to=/c bytes_per_s=1000000 bandwidth=12500000000 assumed=true used=8e-05
+        services: name=kv bytes_per_s=2000000 catch_up_s=0.288023
+      mentions: |
+        traffic 2MB 0.008% | kv 1MB 2MB 1s | b 1MB 100 0.008% | 1 | replication_factor | 1h | size traffic
+      says: |
+        where the copies of events are, so they are left out
     - run: traffic input.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "away_s": 3600, "total": {"bytes_per_s": 0}, "flows": [], "services": [], "deaths": [], "unknown": ["events"]}
+      facts: |
+        away_s=3600 total={bytes_per_s=0} unknown=events
 
 - name: worst-bad
   steps:

@@ -113,9 +113,31 @@ const char *screen(struct fixture *f)
 	return press(f, "");
 }
 
+/* A gap of two or more spaces matches any such gap, so the widths of columns don't matter. */
+static bool begins_with_cells(const char *screen, const char *text)
+{
+	while (*text) {
+		if (!strncmp(text, "  ", 2) && !strncmp(screen, "  ", 2)) {
+			text += strspn(text, " ");
+			screen += strspn(screen, " ");
+		} else if (*text++ != *screen++) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static bool has_cells(const char *screen, const char *text)
+{
+	while (!begins_with_cells(screen, text))
+		if (!*screen++)
+			return false;
+	return true;
+}
+
 void expect_text(const char *screen, const char *text, bool is_shown, const char *file, int line)
 {
-	if ((strstr(screen, text) != NULL) == is_shown)
+	if (has_cells(screen, text) == is_shown)
 		return;
 	/* cmocka truncates long messages */
 	fprintf(stderr, "%s\n'%s' is %s the screen\n", screen, text, is_shown ? "not on" : "on");

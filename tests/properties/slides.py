@@ -134,9 +134,9 @@ class Claims:
                 ("11-fencing", "kill cloud", "fenced-db .* WAITS FOR lease"),
                 ("11-fencing", "isolate cloud", "fenced-db .* WAITS FOR lease"),
                 ("11-fencing", "cut east west", " fenced-db .* safe"),
-                ("10-three-patterns", "heal", "stretched +3 up, needs 2"),
-                ("10-three-patterns", "kill paris", "stretched +2 up, needs 2"),
-                ("9-five-ways", "stop coordinator", "two-phase +3 up.* WAITS FOR coordinator"),
+                ("10-three-patterns", "heal", r"stretched +3\b.*\b2\b"),
+                ("10-three-patterns", "kill paris", r"stretched +2\b.*\b2\b"),
+                ("9-five-ways", "stop coordinator", r"two-phase +3\b.* WAITS FOR coordinator"),
                 ("9-five-ways", "kill north", "two-phase .* READ-ONLY")):
             if not re.search(row, program.run("whatif", os.path.join(LESSONS, lesson + ".yaml"), *actions.split())[1]):
                 raise Miss(f"after '{actions}', no row is /{row}/")

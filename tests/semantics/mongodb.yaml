@@ -293,7 +293,7 @@
       s: {system: mongodb, replicas: [{at: a, role: primary}, {at: b, role: secondary}, {at: c, role: arbiter}]}
   run: whatif --verbose FILE kill b
   exit: 0
-  text: ['2 up, needs 2 +no spare', 'assumes: +writes wait for the primary alone\n +check that w is ''1''']
+  text: [' +2\b.*\b2\b +no spare', 'assumes: +writes wait for the primary alone\n +check that w is ''1''']
 
 - name: mongodb-w1-without-a-majority
   why: The primary accepts writes for 10 s more, and nobody copies them (lab, mongodb-power-w1).

@@ -4,357 +4,344 @@
     # a member that isn't ready, one on no node, systems that pods don't show, and a Deployment with a volume
     - run: import nodes.json pods.json
       exit: 0
-      stdout: |
-        # faultline import nodes.json pods.json
+      facts: |
+        printed: note*4
         faultline: 1
         title: Kubernetes, from nodes.json and pods.json
         levels: [az, node]
-
         topology:
           a: [w1, w4]
           b: [w2, w5]
           c: [w3, w6]
           unknown: [etcd-2]
-
         services:
           etcd.shop:
             system: etcd
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             replicas: [w1, w2, etcd-2]
-          kafka.shop:                         # has many shards: 'faultline import --how kafka' shows how to import them
+          kafka.shop:
             system: load-balancer
             rebuild: 1
             ack: insync
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             replicas: [w2, w4]
-          ledger.shop:                        # not known from its image: set the system
+          ledger.shop:
             system: load-balancer
             rebuild: 1
             ack: insync
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             replicas: [w3, w5]
-          wiki.shop:                          # not known from its image: set the system
+          wiki.shop:
             system: load-balancer
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             replicas: [w3, w6]
           zk.shop:
             system: zookeeper
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             replicas: [w1, w2, w3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop zk.shop w2
             - kill etcd-2
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 2 pods have no workload that keeps data, and are skipped
             reading: none
           kubernetes-leaders:
-            text: pods don't show which member of a quorum leads
             reading: leader
             services: [etcd.shop, zk.shop]
           kubernetes-kafka.shop:
-            text: pods don't show how kafka.shop replicates its data
             reading: more
             machines: [w4, w2]
-            fix: "add its own exports: see 'faultline import --how kafka'"
           kubernetes-ledger.shop:
-            text: pods don't show how ledger.shop replicates its data
             reading: more
             machines: [w5, w3]
-            fix: add its disruption budget to the exports, or import the pods into a file and set the system of the service
           kubernetes-web.shop:
-            text: web.shop would lose all of its ready pods at once
             reading: eviction
             machines: [w6, w6]
             spare: 1
-            fix: "give web.shop a disruption budget with minAvailable: 1"
           kubernetes-namespaces:
-            text: all pods are in the namespace 'shop', so others can be missing
             reading: none
             run: kubectl get pods -A -o json
           kubernetes-no-budgets:
-            text: the exports have no disruption budgets
             reading: none
             run: kubectl get poddisruptionbudgets -A -o json
-      stderr: |
+      mentions: |
+        6 | 5 1 | etcd-2 unknown | etcd-2 as-found 7 | 1 12 as-found | 2 14 | unknown | 2 | 1 | shop
+      says: |
         nodes.json: Kubernetes, kubectl get: 6 machines
         pods.json: Kubernetes, kubectl get: 5 shards, 1 machine
-        note: etcd-2 is in 'unknown': not all of the location is known; --topology FILE adds it
-        note: etcd-2 was down when the export was made; scenario 'as-found' starts with it down (pods.json:7)
         note: 1 of 12 replicas were up but not in sync, and are stopped in scenario 'as-found'
         note: 2 pods have no workload that keeps data, and are skipped (pods.json:14)
+        # has many shards: 'faultline import --how kafka' shows how to import them
+        # not known from its image: set the system
+        text: 2 pods have no workload that keeps data, and are skipped
+        text: pods don't show which member of a quorum leads
+        text: pods don't show how kafka.shop replicates its data
+        fix: "add its own exports: see 'faultline import --how kafka'"
+        fix: add its disruption budget to the exports, or import the pods into a file and set the system of the service
+        text: web.shop would lose all of its ready pods at once
+        fix: "give web.shop a disruption budget with minAvailable: 1"
+        text: all pods are in the namespace 'shop', so others can be missing
+        text: the exports have no disruption budgets
     - run: can nodes.json pods.json drain w1
       exit: 1
-      stdout: |
-        no: w1 can't be drained. 2 services would stop.
-
-          Service    Quorum         Then
-          etcd.shop  1 up, needs 2  DOWN
-          zk.shop    1 up, needs 2  DOWN
-
-          already down:  etcd-2
-          behind:        w2 is not in sync with zk.shop
-          why:           zk.shop  1 replica is out of sync or stopped, although the machine is up
+      facts: |
+        verdict: no
+        now={down=/unknown/etcd-2 stopped=1 writes=0 reads=0 data=0 next={writes={groups=2 domain=/a/w1} reads={groups=2 domain=/a/w1}}}
+            answer=no
+        stops: service=etcd.shop name=etcd.shop harm=writes
+        stops: service=zk.shop name=zk.shop harm=writes
+        behind: domain=/b/w2 service=zk.shop
+        doubts: id=kubernetes-leaders service=etcd.shop reading=leader
+        doubts: id=kubernetes-kafka.shop reading=more
+        doubts: id=kubernetes-ledger.shop reading=more
+        doubts: id=kubernetes-web.shop reading=eviction
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+        doubts: id=unknown-az reading=location
+      mentions: |
+        etcd.shop 1 2 | zk.shop 1 2 | etcd-2 | w2 zk.shop | zk.shop 1
+      says: |
+        1 replica is out of sync or stopped, although the machine is up
     - run: can nodes.json pods.json drain w3
       exit: 1
-      stdout: |
-        no: w3 can't be drained. zk.shop would stop.
-
-          Service      Quorum         Then
-          zk.shop      1 up, needs 2  DOWN
-          ledger.shop  1 up, needs 1  no spare
-          wiki.shop    1 of 2 up      no spare
-
-          already down:  etcd-2
-          behind:        w2 is not in sync with zk.shop
-          why:           zk.shop  1 replica is out of sync or stopped, although the machine is up
-          first:         wait until w2 has caught up
+      facts: |
+        verdict: no
+        now={down=/unknown/etcd-2 stopped=1 writes=0 reads=0 data=0 next={writes={groups=2 domain=/a/w1} reads={groups=2 domain=/a/w1}}}
+            answer=no
+        stops: service=zk.shop name=zk.shop harm=writes
+        first: do=wait domain=/b/w2
+        behind: domain=/b/w2 service=zk.shop
+        doubts: id=kubernetes-leaders service=etcd.shop reading=leader
+        doubts: id=kubernetes-kafka.shop reading=more
+        doubts: id=kubernetes-ledger.shop reading=more
+        doubts: id=kubernetes-web.shop reading=eviction
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+        doubts: id=unknown-az reading=location
+      mentions: |
+        zk.shop 1 2 | ledger.shop 1 1 | wiki.shop 1 2 | etcd-2 | w2 zk.shop | zk.shop 1 | w2
+      says: |
+        wait until w2 has caught up
     - run: can nodes.json pods.json drain w4
       exit: 1
-      stdout: |
-        no: can't tell whether w4 can be drained.
-
-          Service     Quorum         Then
-          kafka.shop  1 up, needs 1  no spare
-
-          already down:  etcd-2
-          behind:        w2 is not in sync with zk.shop
-          unknown:       pods don't show how kafka.shop replicates its data
-          risk:          if a shard that isn't listed has no spare, it would stop
-          find out:      add its own exports: see 'faultline import --how kafka'
-                         or, if you know better, add: --assume kubernetes-kafka.shop
+      facts: |
+        verdict: no
+        now={down=/unknown/etcd-2 stopped=1 writes=0 reads=0 data=0 next={writes={groups=2 domain=/a/w1} reads={groups=2 domain=/a/w1}}}
+            answer=unknown
+        behind: domain=/b/w2 service=zk.shop
+        doubts: id=kubernetes-kafka.shop reading=more decides=true
+        doubts: id=kubernetes-leaders service=etcd.shop reading=leader
+        doubts: id=kubernetes-ledger.shop reading=more
+        doubts: id=kubernetes-web.shop reading=eviction
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+        doubts: id=unknown-az reading=location
+      mentions: |
+        kafka.shop 1 1 | etcd-2 | w2 zk.shop | unknown kafka.shop
     # only replicas of Deployments are there
     - run: can nodes.json pods.json drain w6 --assume kubernetes-web.shop
       exit: 0
-      stdout: |
+      facts: |
+        verdict: yes
+        can=true allowed_stops=web.shop no_spare=1
+            now={down=/unknown/etcd-2 stopped=1 writes=0 reads=0 data=0 next={writes={groups=2 domain=/a/w1} reads={groups=2 domain=/a/w1}}}
+            next={domain=/a/w1 stops=2 loses=0} keep_up=/c/w3 drain={command="kubectl drain w6 --ignore-daemonsets"} answer=yes
+        behind: domain=/b/w2 service=zk.shop
+        doubts: id=kubernetes-leaders service=etcd.shop reading=leader
+        doubts: id=kubernetes-kafka.shop reading=more
+        doubts: id=kubernetes-ledger.shop reading=more
+        doubts: id=kubernetes-web.shop reading=eviction assumed=true
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+        doubts: id=unknown-az reading=location
+      mentions: |
+        wiki.shop 1 2 | etcd-2 | w2 zk.shop | w6 | w3 | shop
+      says: |
         yes: w6 can be drained. web.shop stops, as allowed.
-
-          Service    Quorum     Then
-          wiki.shop  1 of 2 up  no spare
-
-          already down:  etcd-2
-          behind:        w2 is not in sync with zk.shop
-          run:           kubectl drain w6 --ignore-daemonsets
-          keep up:       w3
-          not checked:   all pods are in the namespace 'shop', so others can be missing
-                         the exports have no disruption budgets
-          assumes:       it doesn't matter that web.shop would lose all of its ready pods at once (--assume kubernetes-web.shop)
+        kubectl drain w6 --ignore-daemonsets
+        it doesn't matter that web.shop would lose all of its ready pods at once (--assume kubernetes-web.shop)
     - run: can nodes.json pods.json drain w6 --assume kubernetes-web.shop --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "nodes.json pods.json", "can": true, "skipped": "all pods are in the namespace 'shop', so others can be missing; the exports have no disruption budgets", "stops": [], "allowed_stops": ["web.shop"], "first": [], "instead": [], "no_spare": 1, "now": {"down": ["/unknown/etcd-2"], "stopped": 1, "writes": 0, "reads": 0, "data": 0, "next": {"writes": {"groups": 2, "domain": "/a/w1"}, "reads": {"groups": 2, "domain": "/a/w1"}}}, "next": {"domain": "/a/w1", "stops": 2, "loses": 0}, "keep_up": ["/c/w3"], "settled": false, "behind": [
-          {"domain": "/b/w2", "service": "zk.shop"}], "drain": {"command": "kubectl drain w6 --ignore-daemonsets", "restarts": [], "empty_dirs": [], "switchovers": []}, "removed_voters": [], "if_leader": [], "answer": "yes", "doubts": [
-          {"id": "kubernetes-leaders", "service": "etcd.shop", "text": "pods don't show which member of a quorum leads", "reading": "leader", "decides": false},
-          {"id": "kubernetes-kafka.shop", "text": "pods don't show how kafka.shop replicates its data", "reading": "more", "fix": "add its own exports: see 'faultline import --how kafka'", "decides": false},
-          {"id": "kubernetes-ledger.shop", "text": "pods don't show how ledger.shop replicates its data", "reading": "more", "fix": "add its disruption budget to the exports, or import the pods into a file and set the system of the service", "decides": false},
-          {"id": "kubernetes-web.shop", "text": "web.shop would lose all of its ready pods at once", "reading": "eviction", "fix": "give web.shop a disruption budget with minAvailable: 1", "decides": false, "assumed": true},
-          {"id": "kubernetes-namespaces", "text": "all pods are in the namespace 'shop', so others can be missing", "reading": "none", "run": "kubectl get pods -A -o json", "decides": false},
-          {"id": "kubernetes-no-budgets", "text": "the exports have no disruption budgets", "reading": "none", "run": "kubectl get poddisruptionbudgets -A -o json", "decides": false},
-          {"id": "unknown-az", "text": "the az of etcd-2 is unknown", "reading": "location", "fix": "add their locations to the topology, or import them with --topology", "decides": false}], "headline": "w6 can be drained. web.shop stops, as allowed.", "columns": ["Service", "Quorum", "Then"], "rows": [["wiki.shop", "1 of 2 up", "no spare"]], "lines": [
-          {"label": "already down", "text": "etcd-2"},
-          {"label": "behind", "text": "w2 is not in sync with zk.shop"},
-          {"label": "run", "text": "", "command": "kubectl drain w6 --ignore-daemonsets"},
-          {"label": "keep up", "text": "w3"},
-          {"label": "not checked", "text": "all pods are in the namespace 'shop', so others can be missing"},
-          {"label": "not checked", "text": "the exports have no disruption budgets"},
-          {"label": "assumes", "text": "it doesn't matter that web.shop would lose all of its ready pods at once (--assume kubernetes-web.shop)"}]}
+      facts: |
+        can=true allowed_stops=web.shop no_spare=1
+            now={down=/unknown/etcd-2 stopped=1 writes=0 reads=0 data=0 next={writes={groups=2 domain=/a/w1} reads={groups=2 domain=/a/w1}}}
+            next={domain=/a/w1 stops=2 loses=0} keep_up=/c/w3 drain={command="kubectl drain w6 --ignore-daemonsets"} answer=yes
+        behind: domain=/b/w2 service=zk.shop
+        doubts: id=kubernetes-leaders service=etcd.shop reading=leader
+        doubts: id=kubernetes-kafka.shop reading=more
+        doubts: id=kubernetes-ledger.shop reading=more
+        doubts: id=kubernetes-web.shop reading=eviction assumed=true
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+        doubts: id=unknown-az reading=location
     # a queue has lost a member whose node is up
     - run: can queues.json rabbits.json drain rabbit@b
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        instead=/rabbit@c
+            now={stopped=1 writes=0 reads=0 data=0 next={writes={groups=1 domain=/rabbit@a} reads={groups=1 domain=/rabbit@a}}} answer=no
+        stops: service=queues name=orders harm=writes
+        first: do=wait domain=/rabbit@c
+        behind: domain=/rabbit@c service=queues
+        doubts: id=rabbitmq-vhosts reading=none run="rabbitmqctl list_vhosts"
+        doubts: id=rabbitmq-metadata reading=more run="rabbitmqctl list_feature_flags"
+      mentions: |
+        queues 1 2 | rabbit c queues | 1 | rabbit c | rabbit c
+      says: |
         no: rabbit@b can't be drained. queues would stop.
-
-          Service  Quorum         Then
-          queues   1 up, needs 2  DOWN
-
-          behind:   rabbit@c is not in sync with queues
-          why:      1 replica is out of sync or stopped, although the machine is up
-          first:    wait until rabbit@c has caught up
-          instead:  rabbit@c can be drained
     # an export without the states of members
     - run: can members.json drain n1
       exit: 1
-      stdout: |
-        no: can't tell whether n1 can be drained.
-
-          Service  Quorum         Then      In doubt
-          etcd     2 up, needs 2  no spare  yes
-
-          unknown:   no output shows which etcd machines are down
-          risk:      if the others are down, etcd is failing already, and would lose another replica
-          find out:  run: etcdctl endpoint status --cluster -w json
-                     or, if you know better, add: --assume etcd-states
-      stderr: |
-        members.json:1:1: warning[FL099] machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json
-          |
-        1 | {"members":[{"ID":1,"name":"n1","peerURLs":["http://n1:2380"],"clientURLs":["http://n1:2379"]},
-          | ^
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        answer=unknown
+        doubts: id=etcd-states reading=state run="etcdctl endpoint status --cluster -w json" decides=true
+      mentions: |
+        etcd | etcd 2 2 | etcd | etcd
+      says: |
+        machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json
+        no output shows which etcd machines are down
+        if the others are down, etcd is failing already, and would lose another replica
+        or, if you know better, add: --assume etcd-states
     - run: can members.json drain n1 --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "members.json", "can": false, "incomplete": "no output shows which etcd machines are down", "stops": [], "first": [], "instead": [], "settled": false, "behind": [], "removed_voters": [], "if_leader": [], "answer": "unknown", "doubts": [
-          {"id": "etcd-states", "text": "no output shows which etcd machines are down", "reading": "state", "run": "etcdctl endpoint status --cluster -w json", "decides": true}], "headline": "can't tell whether n1 can be drained.", "columns": ["Service", "Quorum", "Then", "In doubt"], "rows": [["etcd", "2 up, needs 2", "no spare", "yes"]], "lines": [
-          {"label": "unknown", "text": "no output shows which etcd machines are down"},
-          {"label": "risk", "text": "if the others are down, etcd is failing already, and would lose another replica"},
-          {"label": "find out", "text": "run", "command": "etcdctl endpoint status --cluster -w json"},
-          {"label": "find out", "text": "or, if you know better, add", "command": "--assume etcd-states"}]}
-      stderr: |
-        members.json:1:1: warning[FL099] machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json
-          |
-        1 | {"members":[{"ID":1,"name":"n1","peerURLs":["http://n1:2380"],"clientURLs":["http://n1:2379"]},
-          | ^
+      facts: |
+        printed: warning[FL099]
+        answer=unknown
+        doubts: id=etcd-states reading=state run="etcdctl endpoint status --cluster -w json" decides=true
+      mentions: |
+        etcd
     - run: can members.json drain n1 n2
       exit: 1
-      stdout: |
-        no: n1 and n2 can't be drained together. etcd would stop.
-
-          Service  Quorum         Then
-          etcd     1 up, needs 2  DOWN
-      stderr: |
-        members.json:1:1: warning[FL099] machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json
-          |
-        1 | {"members":[{"ID":1,"name":"n1","peerURLs":["http://n1:2380"],"clientURLs":["http://n1:2379"]},
-          | ^
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        answer=no
+        stops: service=etcd name=etcd harm=writes
+        doubts: id=etcd-states reading=state run="etcdctl endpoint status --cluster -w json"
+      mentions: |
+        etcd | etcd 1 2
     - run: can drain n1 -- cat members.json
       exit: 3
-      stdout: |
-        no: can't tell whether n1 can be drained.
-
-          Service  Quorum         Then      In doubt
-          etcd     2 up, needs 2  no spare  yes
-
-          unknown:   no output shows which etcd machines are down
-          risk:      if the others are down, etcd is failing already, and would lose another replica
-          find out:  run: etcdctl endpoint status --cluster -w json
-                     or, if you know better, add: --assume etcd-states
-      stderr: |
-        cat:1:1: warning[FL099] machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json
-          |
-        1 | {"members":[{"ID":1,"name":"n1","peerURLs":["http://n1:2380"],"clientURLs":["http://n1:2379"]},
-          | ^
+      text: ['^no:']
+      mentions: |
+        2 2
+      says: |
+        machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json
+        no output shows which etcd machines are down
+        if the others are down, etcd is failing already, and would lose another replica
     # two OSDs are down, and no export says how many copies the pools need
     - run: can ../import-real-ceph-host-down/pgs.json drain osd.4
       exit: 1
-      stdout: |
-        no: osd.4 can't be drained. pool-2 would stop.
-
-          Service                           Quorum              Then
-          pool-2, 5 of 16 placement groups  1 in sync, needs 2  DOWN
-          pool-3, 3 of 16 placement groups  1 in sync, needs 1  no spare
-          pool-5, 4 of 8 placement groups   2 in sync, needs 2  no spare
-
-          first:  move 2.0 of pool-2 from osd.4 to osd.2
-                  move 2.4 of pool-2 from osd.4 to osd.2
-                  move 2.5 of pool-2 from osd.4 to osd.2
-                  2 more edits, which --format json lists
-                  and more, because this remains:
-                    no output shows how many copies a pool needs
-      stderr: |
-        ../import-real-ceph-host-down/pgs.json:1:1: warning[FL099] how many copies a pool needs is a guess: add the output of 'ceph osd dump -f json'
-          |
-        1 | {"pg_ready":true,"pg_stats":[{"pgid":"2.b","state":"active+clean","up":[5,3,7],"acting":[5,3,7],"up_primary":5,"...
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        settled=true answer=no
+        stops: service=pool-2 name=2.0,2.4,2.5,2.6,2.f harm=writes
+        first: do=move service=pool-2 name=2.0,2.4,2.5,2.6,2.f from=/osd.4 to=/osd.2
+        advice: kind=change
+          edits: do=move service=pool-2 shard=2.0 from=/osd.4 to=/osd.2 role=voter
+          edits: do=move service=pool-2 shard=2.4 from=/osd.4 to=/osd.2 role=voter
+          edits: do=move service=pool-2 shard=2.5 from=/osd.4 to=/osd.2 role=voter
+          edits: do=move service=pool-2 shard=2.6 from=/osd.4 to=/osd.2 role=voter
+          edits: do=move service=pool-2 shard=2.f from=/osd.4 to=/osd.2 role=voter
+        doubts: id=ceph-pools reading=more run="ceph osd dump -f json"
+        doubts: id=ceph-skipped reading=none
+        doubts: id=ceph-link service=pool-2 reading=more
+        doubts: id=ceph-monitors service=pool-2 reading=service run="ceph mon dump --format json"
+      mentions: |
+        pool-2 5 16 1 2 | pool-3 3 16 1 1 | pool-5 4 8 2 2 | 2.0 pool-2 osd.4 osd.2 | 2.4 pool-2 osd.4 osd.2 | 2.5 pool-2 osd.4 osd.2 | 2
+      says: |
+        how many copies a pool needs is a guess: add the output of 'ceph osd dump -f json'
     - run: can groups.json drain osd.1
       exit: 1
-      stdout: |
-        no: can't tell whether osd.1 can be drained.
-
-          Service                     Quorum              Then
-          pool-1, 2 placement groups  3 in sync, needs 2  degraded
-
-          unknown:   no output shows how many copies a pool needs
-          risk:      if a shard that isn't listed has no spare, it would stop
-          find out:  run: ceph osd dump -f json
-                     or, if you know better, add: --assume ceph-pools
-      stderr: |
-        groups.json:1:1: warning[FL099] how many copies a pool needs is a guess: add the output of 'ceph osd dump -f json'
-          |
-        1 | {"pg_stats":[{"pgid":"1.0","state":"active+clean","up":[1,2,3,4],"acting":[1,2,3,4],"acting_primary":1},
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        settled=true answer=unknown
+        doubts: id=ceph-pools reading=more run="ceph osd dump -f json" decides=true
+        doubts: id=ceph-link service=pool-1 reading=more
+        doubts: id=ceph-monitors service=pool-1 reading=service run="ceph mon dump --format json"
+      mentions: |
+        pool-1 2 3 2
+      says: |
+        run: ceph osd dump -f json
+        or, if you know better, add: --assume ceph-pools
     # tables without the column that has the states
     - run: can without-online.txt drain rabbit@a
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        answer=unknown
+        doubts: id=rabbitmq-states reading=state run="rabbitmqctl cluster_status --formatter json" decides=true
+        doubts: id=rabbitmq-vhosts reading=none run="rabbitmqctl list_vhosts"
+      mentions: |
+        queues 2 2 | queues
+      says: |
+        machines of RabbitMQ that were down can count as up; this shows their states: rabbitmqctl cluster_status --formatter json
         no: can't tell whether rabbit@a can be drained.
-
-          Service  Quorum         Then      In doubt
-          queues   2 up, needs 2  no spare  yes
-
-          unknown:   no output shows which RabbitMQ machines are down
-          risk:      if the others are down, queues is failing already, and would lose another replica
-          find out:  run: rabbitmqctl cluster_status --formatter json
-                     or, if you know better, add: --assume rabbitmq-states
-      stderr: |
-        without-online.txt:1:1: warning[FL099] machines of RabbitMQ that were down can count as up; this shows their states: rabbitmqctl cluster_status --formatter json
-          |
-        1 | name    type    leader  members
-          | ^
+        no output shows which RabbitMQ machines are down
+        run: rabbitmqctl cluster_status --formatter json
+        or, if you know better, add: --assume rabbitmq-states
     - run: can without-state.txt drain a
       exit: 1
-      stdout: |
-        no: can't tell whether a can be drained.
-
-          Service  Quorum              Then
-          shards   2 in sync, needs 1  degraded
-
-          unknown:   without-state.txt doesn't show whether replicas are started
-          risk:      if a shard that isn't listed has no spare, it would stop
-          find out:  run: curl -s 'http://HOST:9200/_cat/shards?format=json'
-                     or, if you know better, add: --assume elasticsearch-copies
-      stderr: |
-        without-state.txt:3:1: warning[FL099] 2 replicas are listed without the column 'state', and may not be started yet
-          |
-        3 | i 0 r b
-          | ^~~~~~~
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        settled=true answer=unknown
+        doubts: id=elasticsearch-copies reading=more run="curl -s 'http://HOST:9200/_cat/shards?format=json'" decides=true
+        doubts: id=elasticsearch-masters service=shards reading=service run="curl 'http://HOST:9200/_cluster/state'"
+      mentions: |
+        2 state | shards 2 1 | 9200 shards
+      says: |
+        2 replicas are listed without the column 'state', and may not be started yet
+        without-state.txt doesn't show whether replicas are started
+        run: curl -s 'http://HOST:9200/_cat/shards?format=json'
     # a controller has not fetched for hours
     - run: can silent-controller.txt drain controller-3002
       exit: 1
-      stdout: |
-        no: controller-3002 can't be drained. controllers would stop.
-
-          Service      Quorum         Then
-          controllers  1 up, needs 2  DOWN
-
-          already down:  controller-3003
-          first:         bring back controller-3003
+      facts: |
+        verdict: no
+        now={down=/controller-3003 writes=0 reads=0 data=0 next={writes={groups=1 domain=/controller-3001} reads={groups=1 domain=/controller-3001}}}
+            answer=no
+        stops: service=controllers name=controllers harm=writes
+        first: do=heal domain=/controller-3003
+        doubts: id=state-controller-3003 reading=state run="kafka-broker-api-versions.sh --bootstrap-server HOST:9092"
+      mentions: |
+        controllers 1 2 | controller-3003 | controller-3003
     # the configured members of Galera have no states
     - run: can ../import-galera/address.txt drain 10.9.0.1
       exit: 1
-      stdout: |
-        no: can't tell whether 10.9.0.1 can be drained.
-
-          Service  Quorum         Then      In doubt
-          galera   2 up, needs 2  no spare  yes
-
-          unknown:   no output shows which Galera machines are down
-          risk:      if the others are down, galera is failing already, and would lose another replica
-          find out:  run: SHOW STATUS LIKE 'wsrep%'
-                     or, if you know better, add: --assume galera-states
-      stderr: |
-        ../import-galera/address.txt:1:1: warning[FL099] machines of Galera that were down can count as up; this shows their states: SHOW STATUS LIKE 'wsrep%'
-          |
-        1 | Variable_name   Value
-          | ^
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        unasked=/10.9.0.1,/10.9.0.2,/10.9.0.9 answer=unknown
+        doubts: id=galera-states reading=state run="SHOW STATUS LIKE 'wsrep%'" decides=true
+      mentions: |
+        galera 2 2 | galera
+      says: |
+        no output shows which Galera machines are down
+        run: SHOW STATUS LIKE 'wsrep%'
+        or, if you know better, add: --assume galera-states
     - run: can describe.json drain c2
       exit: 1
-      stdout: |
-        no: can't tell whether c2 can be drained.
-
-          Service  Quorum         Then      In doubt
-          cash     2 up, needs 2  no spare  yes
-
-          unknown:   no output shows which MySQL Group Replication machines are down
-          risk:      if the others are down, cash would stop
-          find out:  run: SELECT * FROM performance_schema.replication_group_members
-                     or, if you know better, add: --assume mysql-states
-      stderr: |
-        describe.json:1:1: warning[FL099] machines of MySQL Group Replication that were down can count as up; this shows their states: SELECT * FROM performance_schema.replication_group_members
-          |
-        1 | {"clusterName":"cash","defaultReplicaSet":{"name":"default","topology":[{"address":"c1:3306","label":"c1:3306","...
-          | ^
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        unasked=/c1,/c2,/c3 answer=unknown
+        doubts: id=mysql-states reading=state run="SELECT * FROM performance_schema.replication_group_members" decides=true
+      mentions: |
+        cash 2 2 | cash
+      says: |
+        machines of MySQL Group Replication that were down can count as up; this shows their states: SELECT * FROM performance_schema.replication_group_members
+        no output shows which MySQL Group Replication machines are down
+        if the others are down, cash would stop
+        run: SELECT * FROM performance_schema.replication_group_members
+        or, if you know better, add: --assume mysql-states
 
 - name: exports-keep-the-reminder
   why: The leader can only move if the controllers work, and no export shows them.

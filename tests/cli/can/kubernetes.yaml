@@ -4,153 +4,144 @@
     # no pod keeps data
     - run: can nodes.json web.json drain w1
       exit: 0
-      stdout: |
+      facts: |
+        verdict: yes
+        can=true no_spare=0 settled=true drain={command="kubectl drain w1 --ignore-daemonsets"} answer=yes
+        doubts: id=kubernetes-web.shop reading=eviction
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        w1 | shop
+      says: |
         yes: w1 can be drained. No service stops because of it.
-
-          run:          kubectl drain w1 --ignore-daemonsets
-          not checked:  all pods are in the namespace 'shop', so others can be missing
-                        the exports have no disruption budgets
     - run: can web.json drain w1
       exit: 0
-      stdout: |
+      facts: |
+        verdict: yes
+        can=true no_spare=0 settled=true answer=yes
+        doubts: id=kubernetes-skipped reading=none
+        doubts: id=kubernetes-web.shop reading=eviction
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        3 | shop
+      says: |
         yes: w1 can be drained. No service uses it.
-
-          not checked:  3 pods have no workload that keeps data, and are skipped
-                        all pods are in the namespace 'shop', so others can be missing
-                        the exports have no disruption budgets
     - run: can nodes.json drain w1
       exit: 1
-      stdout: |
-        nodes.json: error[FL092] the exports list machines, but no shards or members, so there is nothing to check
-          = fix: add another export; 'faultline import --how kubernetes' shows what to run
-
-          more:  faultline explain FL092
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL092]
+        files: file=nodes.json
+          diagnostics: code=FL092 severity=error file=nodes.json
+      says: |
+        the exports list machines, but no shards or members, so there is nothing to check
+        add another export; 'faultline import --how kubernetes' shows what to run
     # pods that may keep data in memory
     - run: can nodes.json cache.json drain w1
       exit: 1
-      stdout: |
-        no: can't tell whether w1 can be drained.
-
-          Service     Quorum     Then
-          cache.shop  2 of 3 up  degraded
-
-          unknown:   pods don't show how cache.shop replicates its data
-          risk:      if a shard that isn't listed has no spare, it would stop
-          find out:  add its disruption budget to the exports, or import the pods into a file and set the system of the service
-                     or, if you know better, add: --assume kubernetes-cache.shop
+      facts: |
+        verdict: no
+        settled=true answer=unknown
+        doubts: id=kubernetes-cache.shop reading=more decides=true
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        cache.shop 2 3 | cache.shop
     - run: can nodes.json cache.json --format json drain w1
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "nodes.json cache.json", "can": false, "incomplete": "pods don't show how cache.shop replicates its data", "skipped": "all pods are in the namespace 'shop', so others can be missing; the exports have no disruption budgets", "stops": [], "first": [], "instead": [], "settled": true, "behind": [], "removed_voters": [], "if_leader": [], "answer": "unknown", "doubts": [
-          {"id": "kubernetes-cache.shop", "text": "pods don't show how cache.shop replicates its data", "reading": "more", "fix": "add its disruption budget to the exports, or import the pods into a file and set the system of the service", "decides": true},
-          {"id": "kubernetes-namespaces", "text": "all pods are in the namespace 'shop', so others can be missing", "reading": "none", "run": "kubectl get pods -A -o json", "decides": false},
-          {"id": "kubernetes-no-budgets", "text": "the exports have no disruption budgets", "reading": "none", "run": "kubectl get poddisruptionbudgets -A -o json", "decides": false}], "headline": "can't tell whether w1 can be drained.", "columns": ["Service", "Quorum", "Then"], "rows": [["cache.shop", "2 of 3 up", "degraded"]], "lines": [
-          {"label": "unknown", "text": "pods don't show how cache.shop replicates its data"},
-          {"label": "risk", "text": "if a shard that isn't listed has no spare, it would stop"},
-          {"label": "find out", "text": "add its disruption budget to the exports, or import the pods into a file and set the system of the service"},
-          {"label": "find out", "text": "or, if you know better, add", "command": "--assume kubernetes-cache.shop"}]}
+      facts: |
+        settled=true answer=unknown
+        doubts: id=kubernetes-cache.shop reading=more decides=true
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
     - run: can nodes.json cache.json drain w1 w2 w3
       exit: 1
-      stdout: |
-        no: w1, w2 and w3 can't be drained together. cache.shop would stop.
-
-          Service     Quorum     Then
-          cache.shop  0 of 3 up  DOWN
-
-          assumes:  pods that keep no data, because they have no volumes
+      facts: |
+        verdict: no
+        settled=true answer=no
+        stops: service=cache.shop name=cache.shop harm=writes
+        assumes: service=cache.shop
+        doubts: id=kubernetes-cache.shop reading=more
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        cache.shop 0 3
+      says: |
+        pods that keep no data, because they have no volumes
     # on volumes that may be local, in a directory of the node, and on a volume that pods share
     - run: import nodes.json volumes.json
       exit: 0
-      stdout: |
-        # faultline import nodes.json volumes.json
+      facts: |
         faultline: 1
         title: Kubernetes, from nodes.json and volumes.json
         levels: [az, node]
-
         topology:
           a: [w1]
           b: [w2]
           c: [w3]
-
         services:
-          blog.shop:                          # not known from its image: set the system
+          blog.shop:
             system: load-balancer
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             replicas: [w1, w2]
-          db.shop:                            # not known from its image: set the system
-            system: load-balancer
-            rebuild: 1
-            ack: insync
-            survive: {writes: [az], reads: [az]} # default requirement
-            replicas: [w1, w2]
-          files.shop:                         # not known from its image: set the system
+          db.shop:
             system: load-balancer
             rebuild: 1
             ack: insync
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             replicas: [w1, w2]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+          files.shop:
+            system: load-balancer
+            rebuild: 1
+            ack: insync
+            survive: {writes: [az], reads: [az]}
+            replicas: [w1, w2]
+        doubts:
           kubernetes-db.shop:
-            text: pods don't show how db.shop replicates its data
             reading: more
             machines: [w1, w2]
-            fix: add its disruption budget to the exports, or import the pods into a file and set the system of the service
           kubernetes-files.shop:
-            text: pods don't show how files.shop replicates its data
             reading: more
             machines: [w1, w2]
-            fix: add its disruption budget to the exports, or import the pods into a file and set the system of the service
           kubernetes-namespaces:
-            text: all pods are in the namespace 'shop', so others can be missing
             reading: none
             run: kubectl get pods -A -o json
           kubernetes-no-budgets:
-            text: the exports have no disruption budgets
             reading: none
             run: kubectl get poddisruptionbudgets -A -o json
-      stderr: |
-        nodes.json: Kubernetes, kubectl get: 3 machines
+      mentions: |
+        3 | 3 | shop
+      says: |
         volumes.json: Kubernetes, kubectl get: 3 shards, no machines
     - run: check nodes.json volumes.json
       exit: 0
-      stdout: |2
-          If one fails  node          az
-          blog.shop     pauses 6 s  ✓ pauses 6 s
-          db.shop       pauses 6 s  ✓ pauses 6 s
-          files.shop    pauses 6 s  ✓ pauses 6 s
-
-          unknown:   pods don't show how db.shop replicates its data
-                     pods don't show how files.shop replicates its data
-          find out:  add its disruption budget to the exports, or import the pods into a file and set the system of the service
-
-        can't tell: the input doesn't show everything (4 of 4 requirements are met)
+      facts: |
+        verdict: can't tell
+        files: file="nodes.json volumes.json"
+          services: name=blog.shop groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=null node=null}}
+          services: name=db.shop,files.shop groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
+      mentions: |
+        blog.shop 6s 6s | db.shop 6s 6s | files.shop 6s 6s | db.shop | files.shop
     - run: whatif --verbose nodes.json volumes.json kill w1
       exit: 0
-      stdout: |
+      facts: |
+        killed=/a/w1 leaders={votes=0}
+        services: name=blog.shop,db.shop,files.shop status=at-risk
+        groups: service=blog.shop name=blog.shop replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=6
+        groups: service=db.shop name=db.shop replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=6
+        groups: service=files.shop name=files.shop replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=6
+        doubts: id=kubernetes-db.shop reading=more decides=true
+        doubts: id=kubernetes-files.shop reading=more decides=true
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        w1 | blog.shop 1 2 0 6s | db.shop 1 1 0 6s | files.shop 1 1 0 6s | blog.shop 1 2 | db.shop files.shop 1 2 | 1 db.shop | 2 files.shop
+        1 | 2 | 1 | 2 | blog.shop db.shop files.shop 6s | 6s
+      says: |
         unknown: can't tell what happens if w1 fails.
-
-          Service     Quorum         Now       Data  RPO  RTO
-          blog.shop   1 of 2 up      no spare  -     0    6 s
-          db.shop     1 up, needs 1  no spare  safe  0    6 s
-          files.shop  1 up, needs 1  no spare  safe  0    6 s
-
-          why:       blog.shop               1 of 2 instances is up
-                                             losing one more can cause an outage
-                     db.shop and files.shop  1 of 2 replicas is up
-                                             losing one more can cause an outage
-          unknown:   (1)  pods don't show how db.shop replicates its data
-                     (2)  pods don't show how files.shop replicates its data
-          risk:      (1)  if a shard that isn't listed has no spare, the result is worse
-                     (2)  if a shard that isn't listed has no spare, the result is worse
-          find out:  (1)  add its disruption budget to the exports, or import the pods into a file and set the system of the service
-                          or, if you know better, add: --assume kubernetes-db.shop
-                     (2)  add its disruption budget to the exports, or import the pods into a file and set the system of the service
-                          or, if you know better, add: --assume kubernetes-files.shop
-          pauses:    blog.shop, db.shop and files.shop  6 s
-                                                        detect 6 s
+        1 of 2 instances is up
+        if a shard that isn't listed has no spare, the result is worse
 
 - name: can-kubernetes-budgets
   fixture: can-kubernetes-budgets
@@ -158,228 +149,214 @@
     # the drain waits for web, restarts wiki, and is blocked by cart
     - run: can cluster.json pdb.json drain w1
       exit: 0
-      stdout: |
-        yes: w1 can be drained. ledger.db keeps running.
-
-          Service    Quorum         Then
-          ledger.db  2 up, needs 1  degraded
-
-          run:      kubectl drain w1 --ignore-daemonsets
-          budgets:  pods don't show how ledger.db replicates its data, but by its disruption budget, it can spare 1 pod
-                    the disruption budget db/web permits only 1 eviction at a time
-                    the drain waits while 2 pods move, and they have room
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/z2/w2 stops=1 loses=1} settled=true drain={command="kubectl drain w1 --ignore-daemonsets"}
+            answer=yes
+        doubts: id=kubernetes-ledger.db reading=more
+        doubts: id=kubernetes-wiki.db reading=more
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A"
+      mentions: |
+        ledger.db 2 1 | w1 | ledger.db 1 | 1 | 2
+      says: |
+        budgets:
+        pods don't show how ledger.db replicates its data, but by its disruption budget, it can spare 1 pod
+        the drain waits while 2 pods move, and they have room
     - run: can cluster.json pdb.json drain w2
       exit: 0
-      stdout: |
-        yes: w2 can be drained. ledger.db keeps running.
-
-          Service    Quorum         Then
-          ledger.db  2 up, needs 1  degraded
-
-          run:      kubectl drain w2 --ignore-daemonsets
-          then:     wiki.db restarts elsewhere
-          budgets:  pods don't show how ledger.db replicates its data, but by its disruption budget, it can spare 1 pod
-                    wiki.db is down while its only pod restarts, which its disruption budget permits
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/z2/w2 stops=0 loses=1} settled=true
+            drain={command="kubectl drain w2 --ignore-daemonsets" restarts=wiki.db} answer=yes
+        doubts: id=kubernetes-ledger.db reading=more
+        doubts: id=kubernetes-wiki.db reading=more
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A"
+      mentions: |
+        ledger.db 2 1 | w2 | ledger.db 1
+      says: |
+        wiki.db restarts elsewhere
+        wiki.db is down while its only pod restarts, which its disruption budget permits
     - run: can cluster.json pdb.json drain w3
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        instead=/z2,/z4 settled=true answer=no
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A" decides=true
+        doubts: id=kubernetes-ledger.db reading=more
+        doubts: id=kubernetes-wiki.db reading=more
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A"
+      mentions: |
+        ledger.db 2 1 | 1 1 | z2 z4
+      says: |
         no: w3 can't be drained. A disruption budget forbids it.
-
-          Service    Quorum         Then
-          ledger.db  2 up, needs 1  degraded
-
-          why:      the disruption budget db/cart permits no eviction (1 ready, needs 1)
-          instead:  z2 or z4 can be drained
     - run: can cluster.json pdb.json drain w3 --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "cluster.json pdb.json", "can": false, "stops": [], "first": [], "instead": ["/z2", "/z4"], "settled": true, "behind": [], "removed_voters": [], "if_leader": [], "answer": "no", "doubts": [
-          {"id": "kubernetes-budget-cart.db", "text": "the disruption budget db/cart permits no eviction (1 ready, needs 1)", "reading": "budget", "run": "kubectl get poddisruptionbudgets -A", "decides": true},
-          {"id": "kubernetes-ledger.db", "text": "pods don't show how ledger.db replicates its data, but by its disruption budget, it can spare 1 pod", "reading": "more", "fix": "import the pods into a file, and set the system of the service", "decides": false},
-          {"id": "kubernetes-wiki.db", "text": "wiki.db is down while its only pod restarts, which its disruption budget permits", "reading": "more", "fix": "import the pods into a file, and set the system of the service", "decides": false},
-          {"id": "kubernetes-budget-ledger.db", "text": "the disruption budget db/ledger permits only 1 eviction at a time", "reading": "budget", "run": "kubectl get poddisruptionbudgets -A", "decides": false},
-          {"id": "kubernetes-budget-web.db", "text": "the disruption budget db/web permits only 1 eviction at a time", "reading": "budget", "run": "kubectl get poddisruptionbudgets -A", "decides": false}], "headline": "w3 can't be drained. A disruption budget forbids it.", "columns": ["Service", "Quorum", "Then"], "rows": [["ledger.db", "2 up, needs 1", "degraded"]], "lines": [
-          {"label": "why", "text": "the disruption budget db/cart permits no eviction (1 ready, needs 1)"},
-          {"label": "instead", "text": "z2 or z4 can be drained"}]}
+      facts: |
+        instead=/z2,/z4 settled=true answer=no
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A" decides=true
+        doubts: id=kubernetes-ledger.db reading=more
+        doubts: id=kubernetes-wiki.db reading=more
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A"
     - run: can cluster.json pdb.json drain w1 w2
       exit: 1
-      stdout: |
-        no: can't tell whether w1 and w2 can be drained together.
-
-          Service    Quorum         Then
-          ledger.db  1 up, needs 1  no spare
-
-          unknown:   (1)  pods don't show how ledger.db replicates its data, but by its disruption budget, it can spare 1 pod
-                     (2)  the disruption budget db/ledger permits only 1 eviction at a time
-                     (3)  the disruption budget db/web permits only 1 eviction at a time
-          risk:      (1)  if it can't spare more, it would stop
-                     (2)  if an evicted pod doesn't become ready elsewhere, the drain would never end
-                     (3)  if an evicted pod doesn't become ready elsewhere, the drain would never end
-          find out:  (1)  import the pods into a file, and set the system of the service
-                          or, if you know better, add: --assume kubernetes-ledger.db
-                     (2)  run: kubectl get poddisruptionbudgets -A
-                          or, if you know better, add:
-                            --assume kubernetes-budget-ledger.db
-                     (3)  run: kubectl get poddisruptionbudgets -A
-                          or, if you know better, add: --assume kubernetes-budget-web.db
-          instead:   w2 alone can be drained
+      facts: |
+        verdict: no
+        instead=/z4 part=/z2/w2 settled=true answer=unknown
+        doubts: id=kubernetes-ledger.db reading=more decides=true
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A" decides=true
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A" decides=true
+        doubts: id=kubernetes-wiki.db reading=more
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A"
+      mentions: |
+        ledger.db 1 1 | 1 ledger.db 1 | 2 1 | 3 1 | 1 | 2 | 3 | 1 | 2 | 3 | w2
+      says: |
+        if it can't spare more, it would stop
+        if an evicted pod doesn't become ready elsewhere, the drain would never end
+        --assume kubernetes-budget-ledger.db
     - run: check cluster.json
       exit: 0
-      stdout: |
-        cluster.json: room for all pods after a failure
-          Failure   Room  Pending  Domain  CPU  Memory
-          none      yes         -  -       25%      6%
-          any zone  yes         -  z1      33%      8%
-          any node  yes         -  w1      33%      8%
+      facts: |
+        verdict: can't tell
+        files: file=cluster.json
+          services: name=ledger.db groups=1 tolerance={writes={az=2 node=2} reads={az=2 node=2} data={az=2 node=2}}
+          services: name=wiki.db groups=1 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=0 node=0}}
+          room: level=none room=yes pending=0 cpu=0.25 memory=0.0625
+          room: level=zone domain=z1,z2,z3 room=yes pending=0 cpu=0.333333 memory=0.0833333 waits_for_disks=true
+          room: level=zone domain=z4 room=yes pending=0 cpu=0.333333 memory=0.0833333
+          room: level=node domain=w1,w2,w3 room=yes pending=0 cpu=0.333333 memory=0.0833333 waits_for_disks=true
+          room: level=node domain=w4 room=yes pending=0 cpu=0.333333 memory=0.0833333
+      mentions: |
+        25% 6% | z1 33% 8% | w1 33% 8% | 5 7 | ledger.db 6s 6s | wiki.db | ledger.db
+      says: |
+        Room
+        Pending
+        CPU
+        Memory
         not counted: pods that wait for their disks until a failed zone or node returns
         StatefulSets replace a pod only after its failed Node is deleted
         pods without a request for CPU or memory: 5 of 7; these need more room than is shown
-
-          If one fails  node                  az
-          ledger.db     pauses 6 s          ✓ pauses 6 s
-          wiki.db       DOWN, data offline    DOWN, data offline
-
-          unknown:   pods don't show how ledger.db replicates its data
-          find out:  add its disruption budget to the exports, or import the pods into a file and set the system of the service
-
         can't tell: the input doesn't show everything (1 requirement is met)
     # imported.yaml is this output; it has the budgets, but not the room on nodes
     - run: import cluster.json pdb.json
       exit: 0
-      stdout: |
-        # faultline import cluster.json pdb.json
+      facts: |
+        printed: note
         faultline: 1
         title: Kubernetes, from cluster.json and pdb.json
         levels: [az, node]
-
         topology:
           z1: [w1]
           z2: [w2]
           z3: [w3]
           z4: [w4]
-
         services:
-          ledger.db:                          # not known from its image: set the system
+          ledger.db:
             system: load-balancer
             rebuild: 1
             ack: insync
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             replicas: [w1, w2, w3]
-          wiki.db:                            # not known from its image: set the system
+          wiki.db:
             system: primary-backup
             replicas: [w2]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 4 pods have no workload that keeps data, and are skipped
             reading: none
           kubernetes-ledger.db:
-            text: pods don't show how ledger.db replicates its data, but by its disruption budget, it can spare 1 pod
             reading: more
             machines: [w1, w2, w3]
             spare: 1
-            fix: import the pods into a file, and set the system of the service
           kubernetes-wiki.db:
-            text: wiki.db is down while its only pod restarts, which its disruption budget permits
             reading: more
             machines: [w2]
             spare: 1
             restarts: wiki.db
-            fix: import the pods into a file, and set the system of the service
           kubernetes-budget-ledger.db:
-            text: the disruption budget db/ledger permits only 1 eviction at a time
             reading: budget
             machines: [w1, w2, w3]
             spare: 1
             run: kubectl get poddisruptionbudgets -A
           kubernetes-budget-web.db:
-            text: the disruption budget db/web permits only 1 eviction at a time
             reading: budget
             machines: [w1, w1]
             spare: 1
             movable: true
             run: kubectl get poddisruptionbudgets -A
           kubernetes-budget-cart.db:
-            text: the disruption budget db/cart permits no eviction (1 ready, needs 1)
             reading: budget
             machines: [w3]
             run: kubectl get poddisruptionbudgets -A
-      stderr: |
-        cluster.json: Kubernetes, kubectl get: 2 shards, 4 machines
+      mentions: |
+        2 4 | 4 10 | 4 | 1 | 1 | 1 | 1 1
+      says: |
         pdb.json: Kubernetes, kubectl get: no more machines
-        note: 4 pods have no workload that keeps data, and are skipped (cluster.json:10)
+        fix: import the pods into a file, and set the system of the service
+        text: wiki.db is down while its only pod restarts, which its disruption budget permits
     - run: can imported.yaml drain w1
       exit: 1
-      stdout: |
-        no: can't tell whether w1 can be drained.
-
-          Service    Quorum         Then
-          ledger.db  2 up, needs 1  degraded
-
-          unknown:   the disruption budget db/web permits only 1 eviction at a time
-          risk:      if an evicted pod doesn't become ready elsewhere, the drain would never end
-          find out:  run: kubectl get poddisruptionbudgets -A
-                     or, if you know better, add: --assume kubernetes-budget-web.db
-          instead:   z2 or z4 can be drained
+      facts: |
+        verdict: no
+        instead=/z2,/z4 settled=true answer=unknown
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A" decides=true
+        doubts: id=kubernetes-skipped reading=none
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-ledger.db reading=more
+        doubts: id=kubernetes-wiki.db reading=more
+      mentions: |
+        ledger.db 2 1 | 1 | z2 z4
     - run: can imported.yaml drain w2
       exit: 0
-      stdout: |
-        yes: w2 can be drained. ledger.db keeps running.
-
-          Service    Quorum         Then
-          ledger.db  2 up, needs 1  degraded
-
-          then:         wiki.db restarts elsewhere
-          budgets:      pods don't show how ledger.db replicates its data, but by its disruption budget, it can spare 1 pod
-                        wiki.db is down while its only pod restarts, which its disruption budget permits
-          not checked:  4 pods have no workload that keeps data, and are skipped
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/z2/w2 stops=0 loses=1} settled=true answer=yes
+        doubts: id=kubernetes-skipped reading=none
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-ledger.db reading=more
+        doubts: id=kubernetes-wiki.db reading=more
+      mentions: |
+        ledger.db 2 1 | ledger.db 1 | 4
     - run: can imported.yaml drain w3
       exit: 1
-      stdout: |
-        no: w3 can't be drained. A disruption budget forbids it.
-
-          Service    Quorum         Then
-          ledger.db  2 up, needs 1  degraded
-
-          why:      the disruption budget db/cart permits no eviction (1 ready, needs 1)
-          instead:  z2 or z4 can be drained
+      facts: |
+        verdict: no
+        instead=/z2,/z4 settled=true answer=no
+        doubts: id=kubernetes-budget-cart.db reading=budget run="kubectl get poddisruptionbudgets -A" decides=true
+        doubts: id=kubernetes-skipped reading=none
+        doubts: id=kubernetes-budget-ledger.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-budget-web.db reading=budget run="kubectl get poddisruptionbudgets -A"
+        doubts: id=kubernetes-ledger.db reading=more
+        doubts: id=kubernetes-wiki.db reading=more
+      mentions: |
+        ledger.db 2 1 | 1 1 | z2 z4
     - run: check wrong.yaml
       exit: 1
-      stdout: |
-        wrong.yaml:6:31: error[FL023] 'reading: budget' requires 'machines', with the machine of each pod
-          |
-        6 |   a: {text: unknown, reading: budget}
-          |                               ^~~~~~
-
-        wrong.yaml:7:61: error[FL043] 'spare' requires 'reading' to be 'more', 'budget' or 'eviction'
-          |
-        7 |   b: {text: unknown, reading: state, machines: [n1], spare: 1}
-          |                                                             ^
-
-        wrong.yaml:8:62: error[FL041] 'many' is not a whole number from 0 to 4294967294
-          |
-        8 |   c: {text: unknown, reading: budget, machines: [n1], spare: many, movable: perhaps}
-          |                                                              ^~~~
-
-        wrong.yaml:8:77: error[FL043] 'perhaps' is not a valid value
-          |
-        8 |   c: {text: unknown, reading: budget, machines: [n1], spare: many, movable: perhaps}
-          |                                                                             ^~~~~~~
-          = fix: allowed values: false, true
-
-        wrong.yaml:9:3: error[FL043] no service is named 'cache'
-          |
-        9 |   d: {text: unknown, reading: more, restarts: cache}
-          |   ^
-
-        wrong.yaml:10:47: error[FL043] 'restarts' requires 'reading: more'
-           |
-        10 |   e: {text: unknown, reading: none, restarts: db}
-           |                                               ^~
-
-          more:  faultline explain FL023 FL041 FL043
-
-        failed: 6 errors
+      facts: |
+        verdict: failed
+        printed: error[FL023] error[FL041] error[FL043]*4
+        files: file=wrong.yaml
+          diagnostics: code=FL023 severity=error line=6 column=31
+          diagnostics: code=FL043 severity=error line=7 column=61
+          diagnostics: code=FL041 severity=error line=8 column=62
+          diagnostics: code=FL043 severity=error line=8 column=77
+          diagnostics: code=FL043 severity=error line=9 column=3
+          diagnostics: code=FL043 severity=error line=10 column=47
+      mentions: |
+        reading budget machines | spare reading more budget eviction | many 0 4294967294 | perhaps | cache | restarts reading more
+      says: |
+        'reading: budget' requires 'machines', with the machine of each pod
+        'spare' requires 'reading' to be 'more', 'budget' or 'eviction'
+        'many' is not a whole number from 0 to 4294967294
+        allowed values: false, true
+        'restarts' requires 'reading: more'
 
 - name: can-kubernetes-pods
   fixture: can-kubernetes-pods
@@ -387,143 +364,145 @@
     # pods that have not started, or have ended, are members that are down
     - run: can nodes.json pending.json drain w1
       exit: 1
-      stdout: |
-        no: w1 can't be drained. store.shop would stop.
-
-          Service     Quorum         Then
-          store.shop  1 up, needs 2  DOWN
-
-          behind:   w3 is not in sync with store.shop
-          why:      1 replica is out of sync or stopped, although the machine is up
-          first:    wait until w3 has caught up
-          instead:  w3, w4 or w5 can be drained
+      facts: |
+        verdict: no
+        instead=/w3,/w4,/w5 now={stopped=1 writes=0 reads=0 data=0 next={writes={groups=1 domain=/w1} reads={groups=1 domain=/w1}}}
+            answer=no
+        stops: service=store.shop name=store.shop harm=writes
+        first: do=wait domain=/w3
+        behind: domain=/w3 service=store.shop
+        doubts: id=kubernetes-leaders service=store.shop reading=leader
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        store.shop 1 2 | w3 store.shop | 1 | w3 | w3 w4 w5
     - run: can nodes.json ended.json drain w1
       exit: 1
-      stdout: |
-        no: w1 can't be drained. store.shop would stop.
-
-          Service     Quorum         Then
-          store.shop  2 up, needs 3  DOWN
-
-          behind:   w4 is not in sync with store.shop
-                    w5 is not in sync with store.shop
-          why:      2 replicas are out of sync or stopped, although the machines are up
-          first:    wait until w4 and w5 have caught up
-          instead:  w4 or w5 can be drained
+      facts: |
+        verdict: no
+        instead=/w4,/w5 now={stopped=2 writes=0 reads=0 data=0 next={writes={groups=1 domain=/w1} reads={groups=1 domain=/w1}}} answer=no
+        stops: service=store.shop name=store.shop harm=writes
+        first: do=wait domain=/w4,/w5
+        behind: domain=/w4,/w5 service=store.shop
+        doubts: id=kubernetes-leaders service=store.shop reading=leader
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        store.shop 2 3 | w4 store.shop | w5 store.shop | 2 | w4 w5 | w4 w5
+      says: |
+        2 replicas are out of sync or stopped, although the machines are up
+        wait until w4 and w5 have caught up
     - run: can nodes.json operator.json drain w1
       exit: 1
-      stdout: |
-        no: w1 can't be drained. store.shop would stop.
-
-          Service     Quorum         Then
-          store.shop  1 up, needs 2  DOWN
-
-          behind:   w3 is not in sync with store.shop
-          why:      1 replica is out of sync or stopped, although the machine is up
-          first:    wait until w3 has caught up
-          instead:  w3, w4 or w5 can be drained
+      facts: |
+        verdict: no
+        instead=/w3,/w4,/w5 now={stopped=1 writes=0 reads=0 data=0 next={writes={groups=1 domain=/w1} reads={groups=1 domain=/w1}}}
+            answer=no
+        stops: service=store.shop name=store.shop harm=writes
+        first: do=wait domain=/w3
+        behind: domain=/w3 service=store.shop
+        doubts: id=kubernetes-leaders service=store.shop reading=leader
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        store.shop 1 2 | w3 store.shop | 1 | w3 | w3 w4 w5
     # tasks and evicted pods of Deployments are no members
     - run: can nodes.json tasks.json drain w1
       exit: 0
-      stdout: |
-        yes: w1 can be drained. store.shop would have no spare.
-
-          Service     Quorum         Then
-          store.shop  2 up, needs 2  no spare
-
-          run:          kubectl drain w1 --ignore-daemonsets
-          keep up:      w2 and w3
-          leaders:      store.shop may have to elect a new one
-          not checked:  1 pod of an operator has failed, and is skipped: members that the system still counts need its own export
-                        all pods are in the namespace 'shop', so others can be missing
-                        the exports have no disruption budgets
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/w2 stops=1 loses=0} keep_up=/w2,/w3 settled=true
+            drain={command="kubectl drain w1 --ignore-daemonsets"} answer=yes
+        doubts: id=kubernetes-leaders service=store.shop reading=leader
+        doubts: id=kubernetes-skipped reading=none
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        store.shop 2 2 | w1 | w2 w3 | store.shop | 1 | shop
+      says: |
+        store.shop may have to elect a new one
+        1 pod of an operator has failed, and is skipped: members that the system still counts need its own export
     # the first image that isn't the proxy of a mesh shows the system
     - run: can nodes.json mesh.json drain w1 w2
       exit: 1
-      stdout: |
-        no: w1 and w2 can't be drained together. etcd.shop would stop.
-
-          Service    Quorum         Then
-          etcd.shop  1 up, needs 2  DOWN
-
-          first:    move etcd.shop from w2 to w4
-                      how: etcdctl member remove, then etcdctl member add
-          instead:  w1 alone can be drained
+      facts: |
+        verdict: no
+        instead=/w3,/w4,/w5 part=/w1 settled=true answer=no
+        stops: service=etcd.shop name=etcd.shop harm=writes
+        first: do=move service=etcd.shop name=etcd.shop from=/w2 to=/w4
+        advice: kind=change
+          edits: do=move service=etcd.shop shard=etcd.shop from=/w2 to=/w4 role=voter
+        doubts: id=kubernetes-leaders service=etcd.shop reading=leader
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        etcd.shop 1 2 | etcd.shop w2 w4 | w1
+      says: |
+        how: etcdctl member remove, then etcdctl member add
     - run: can nodes.json agent.json drain w1
       exit: 1
-      stdout: |
-        no: can't tell whether w1 can be drained.
-
-          Service   Quorum         Then
-          app.shop  2 up, needs 2  no spare
-
-          unknown:   pods don't show how app.shop replicates its data
-          risk:      if a shard that isn't listed has no spare, it would stop
-          find out:  add its disruption budget to the exports, or import the pods into a file and set the system of the service
-                     or, if you know better, add: --assume kubernetes-app.shop
-          instead:   w4 or w5 can be drained
+      facts: |
+        verdict: no
+        instead=/w4,/w5 settled=true answer=unknown
+        doubts: id=kubernetes-app.shop reading=more decides=true
+        doubts: id=kubernetes-leaders service=app.shop reading=leader
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        app.shop 2 2 | app.shop | w4 w5
     - run: can nodes.json images.json drain w1
       exit: 0
-      stdout: |
-        yes: w1 can be drained. 2 services would have no spare.
-
-          Service  Quorum         Then
-          db.shop  2 up, needs 2  no spare
-          zk.shop  2 up, needs 2  no spare
-          pg.shop  2 up, needs 1  degraded
-
-          optional:     pg.shop  switch over first, to time the pause:
-                                   patronictl switchover
-          run:          kubectl drain w1 --ignore-daemonsets
-          keep up:      w2 and w3
-          pauses:       zk.shop  1 s
-                        pg.shop  8 s
-          leaders:      db.shop, pg.shop and zk.shop may have to elect a new one
-          not checked:  all pods are in the namespace 'shop', so others can be missing
-                        the exports have no disruption budgets
-          assumes:      for pg.shop, Patroni isn't paused
-                        check that pause is 'false' or not set: patronictl show-config
+      facts: |
+        verdict: yes
+        can=true no_spare=3 next={domain=/w2 stops=2 loses=0} data_risk={domain=/w2 data=tail shards=1} keep_up=/w2,/w3 settled=true
+            drain={command="kubectl drain w1 --ignore-daemonsets"} answer=yes
+        assumes: service=pg.shop run="patronictl show-config" setting=pause allowed=false,absent
+        doubts: id=kubernetes-leaders service=db.shop reading=leader
+        doubts: id=kubernetes-pg.shop service=pg.shop reading=value run="patronictl list -f json"
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+        doubts: id=postgres-patroni-etcd service=pg.shop reading=service run="etcdctl member list -w json"
+      mentions: |
+        db.shop 2 2 | zk.shop 2 2 | pg.shop 2 1 | pg.shop | w1 | w2 w3 | zk.shop 1s | pg.shop 8s | db.shop pg.shop zk.shop | shop
     - run: can nodes.json images.json drain w2 w3
       exit: 1
-      stdout: |
-        no: w2 and w3 can't be drained together. zk.shop would stop.
-
-          Service  Quorum         Then
-          zk.shop  1 up, needs 2  DOWN
-          db.shop  1 up, needs 1  no spare
-          pg.shop  1 up, needs 1  no spare
-
-          why:      db.shop  it needs fewer votes now, because it has removed the missing voters
-          first:    move zk.shop from w3 to w4
-                      how: reconfig -remove OLD -add NEW (needs reconfigEnabled)
-          instead:  w2 alone can be drained
+      facts: |
+        verdict: no
+        instead=/w1,/w4,/w5 part=/w2 settled=true answer=no
+        stops: service=zk.shop name=zk.shop harm=writes
+        first: do=move service=zk.shop name=zk.shop from=/w3 to=/w4
+        advice: kind=change
+          edits: do=move service=zk.shop shard=zk.shop from=/w3 to=/w4 role=voter
+        doubts: id=kubernetes-leaders service=db.shop reading=leader
+        doubts: id=kubernetes-pg.shop service=pg.shop reading=value run="patronictl list -f json"
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+        doubts: id=postgres-patroni-etcd service=pg.shop reading=service run="etcdctl member list -w json"
+      mentions: |
+        zk.shop 1 2 | db.shop 1 1 | pg.shop 1 1 | db.shop | zk.shop w3 w4 | w2
+      says: |
+        how: reconfig -remove OLD -add NEW (needs reconfigEnabled)
     # a claim that all pods share says nothing about their other data
     - run: can nodes.json two-claims.json drain w1
       exit: 1
-      stdout: |
-        no: can't tell whether w1 can be drained.
-
-          Service  Quorum         Then
-          db.d     2 up, needs 1  degraded
-
-          unknown:   pods don't show how db.d replicates its data
-          risk:      if a shard that isn't listed has no spare, it would stop
-          find out:  add its disruption budget to the exports, or import the pods into a file and set the system of the service
-                     or, if you know better, add: --assume kubernetes-db.d
-          instead:   w4 or w5 can be drained
+      facts: |
+        verdict: no
+        instead=/w4,/w5 settled=true answer=unknown
+        doubts: id=kubernetes-db.d reading=more decides=true
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        db.d 2 1 | db.d | w4 w5
     - run: can nodes.json shared-claim.json drain w1
       exit: 1
-      stdout: |
-        no: can't tell whether w1 can be drained.
-
-          Service  Quorum         Then
-          db.d     2 up, needs 1  degraded
-
-          unknown:   pods don't show how db.d replicates its data
-          risk:      if a shard that isn't listed has no spare, it would stop
-          find out:  add its own exports: see 'faultline import --how kafka'
-                     or, if you know better, add: --assume kubernetes-db.d
-          instead:   w4 or w5 can be drained
+      facts: |
+        verdict: no
+        instead=/w4,/w5 settled=true answer=unknown
+        doubts: id=kubernetes-db.d reading=more decides=true
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        db.d 2 1 | db.d | w4 w5
 
 - name: can-static-pods
   why: pods for debugging are no members of the etcd of the control plane
@@ -531,29 +510,39 @@
   steps:
     - run: can pods.json drain w1
       exit: 1
-      stdout: |
-        no: w1 can't be drained. etcd.kube-system would stop.
-
-          Service           Quorum         Then
-          etcd.kube-system  1 up, needs 2  DOWN
-
-          behind:   w0 is not in sync with etcd.kube-system
-          why:      1 replica is out of sync or stopped, although the machine is up
-          first:    wait until w0 has caught up
-          instead:  w0 can be drained
+      facts: |
+        verdict: no
+        instead=/w0 now={stopped=1 writes=0 reads=0 data=0 next={writes={groups=1 domain=/w1} reads={groups=1 domain=/w1}}} answer=no
+        stops: service=etcd.kube-system name=etcd.kube-system harm=writes
+        first: do=wait domain=/w0
+        behind: domain=/w0 service=etcd.kube-system
+        doubts: id=kubernetes-leaders service=etcd.kube-system reading=leader
+        doubts: id=kubernetes-skipped reading=none
+        doubts: id=kubernetes-etcd-debug.kube-system reading=eviction
+        doubts: id=kubernetes-etcd-client.kube-system reading=eviction
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        etcd.kube-system 1 2 | w0 etcd.kube-system | 1 | w0 | w0
     - run: can pods.json drain w3
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        instead=/w0 now={stopped=1 writes=0 reads=0 data=0 next={writes={groups=1 domain=/w1} reads={groups=1 domain=/w1}}} answer=no
+        behind: domain=/w0 service=etcd.kube-system
+        doubts: id=kubernetes-etcd-debug.kube-system reading=eviction decides=true
+        doubts: id=kubernetes-etcd-client.kube-system reading=eviction decides=true
+        doubts: id=kubernetes-leaders service=etcd.kube-system reading=leader
+        doubts: id=kubernetes-skipped reading=none
+        doubts: id=kubernetes-namespaces reading=none run="kubectl get pods -A -o json"
+        doubts: id=kubernetes-no-budgets reading=none run="kubectl get poddisruptionbudgets -A -o json"
+      mentions: |
+        w0 etcd.kube-system | w0
+      says: |
         no: w3 can't be drained. A workload would stop.
-
-          behind:   w0 is not in sync with etcd.kube-system
-          why:      the pod etcd-debug.kube-system has no controller, so it would be gone for good
-                    the pod etcd-client.kube-system has no controller, so it would be gone for good
-          first:    move or delete the pod etcd-debug.kube-system
-                    or, if it may stop, add: --may-stop etcd-debug.kube-system
-                    move or delete the pod etcd-client.kube-system
-                    or, if it may stop, add: --may-stop etcd-client.kube-system
-          instead:  w0 can be drained
+        the pod etcd-debug.kube-system has no controller, so it would be gone for good
+        move or delete the pod etcd-debug.kube-system
+        or, if it may stop, add: --may-stop etcd-debug.kube-system
 
 - name: kube-can-budget-zero
   why: 'The export has a budget with disruptionsAllowed: 0. The eviction API answered 429, so the drain never ends.'

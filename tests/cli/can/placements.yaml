@@ -25,99 +25,111 @@
     # a hint names a setting with its value, or says that none helps
     - run: check input.yaml --quiet
       exit: 1
-      stdout: |
-        input.yaml:13:15: error[FL202] 'default' loses recent writes if zb fails
-           |
-        13 |     survive: [zone]
-           |               ^~~~
-           = why: its primary is there, and the other copies can lag by 30 s
-           = fix: set 'synchronous_mode: true' for default
-           = how: patronictl edit-config --set synchronous_mode=true
-           = cost: commits wait for a standby
-           = or: to accept the risk, set 'may_lose: 30s' for default
-
-        input.yaml:19:15: note[FL408] 'sync' can lose writes if za fails while replicas lag
-           |
-        19 |     survive: [zone]
-           |               ^~~~
-           = why: it keeps accepting writes when too few replicas are in sync
-           = fix: set 'system: postgres-patroni-strict' and 'synchronous_mode: true' for sync
-           = how: turn on synchronous_mode and synchronous_mode_strict
-           = cost: commits wait for a standby, and stop without one
+      facts: |
+        printed: error[FL202] note[FL408]
+        files: file=input.yaml
+          diagnostics: code=FL202 severity=error line=13 column=15 service=default group=default domains=/zb
+            advice: kind=change
+              edits: do=set service=default key=synchronous_mode value=true
+            advice: kind=accept
+              edits: do=set service=default key=may_lose value=30s
+          diagnostics: code=FL408 severity=note line=19 column=15 service=sync group=sync domains=/za
+            advice: kind=change
+              edits: do=set service=sync key=system value=postgres-patroni-strict
+              edits: do=set service=sync key=synchronous_mode value=true
+          services: name=etcd groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
+          services: name=default groups=1 tolerance={writes={zone=1 node=1} reads={zone=2 node=2} data={zone=0 node=0}}
+          services: name=sync groups=1 tolerance={writes={zone=1 node=1} reads={zone=2 node=2} data={zone=2 node=2}}
+          services: name=minio groups=1 tolerance={writes={zone=1 node=2} reads={zone=1 node=2} data={zone=1 node=2}}
+      mentions: |
+        default zb | 30s | default | 30s default | sync za | sync | sync
+      says: |
+        it keeps accepting writes when too few replicas are in sync
+        turn on synchronous_mode and synchronous_mode_strict
+        commits wait for a standby, and stop without one
     # suggest offers the same setting, and a value for rpo
     - run: suggest input.yaml
       exit: 0
-      stdout: |
-        no move helps: 1 service needs another change.
-
-          Service  Misses         Why
-          default  survive: zone  'default' loses recent writes if zb fails
-
-          fix:  set 'synchronous_mode: true' for default
-                  how: patronictl edit-config --set synchronous_mode=true
-                  cost: commits wait for a standby
-                to accept the risk, set 'may_lose: 30s' for default
+      facts: |
+        impossible: service=default name=default proven=true
+        advice: kind=change
+          edits: do=set service=default key=synchronous_mode value=true
+        advice: kind=accept
+          edits: do=set service=default key=may_lose value=30s
+      mentions: |
+        1 | default default | default | 30s default
     # a yes names the pause that it accepts, and how to hand over
     - run: can input.yaml drain a2
       exit: 0
-      stdout: |
-        yes: a2 can be drained. etcd would have no spare.
-
-          Service  Quorum              Then
-          etcd     2 up, needs 2       no spare
-          sync     2 in sync, needs 1  degraded
-          minio    5 nodes, needs 4    degraded
-
-          optional:  sync  switch over first, to time the pause: patronictl switchover
-          keep up:   b2 and c2
-          then:      copy the missed writes of minio: mc admin heal -r ALIAS
-          pauses:    sync  8 s
-          assumes:   for sync, Patroni isn't paused
-                     check that pause is 'false' or not set: patronictl show-config
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/zb/b2 stops=3 loses=0} keep_up=/zb/b2,/zc/c2 settled=true answer=yes
+        then: service=minio command="mc admin heal -r ALIAS"
+        assumes: service=sync run="patronictl show-config" setting=pause allowed=false,absent
+      mentions: |
+        etcd 2 2 | sync 2 sync 1 | minio 5 4 | sync | b2 c2 | minio | sync 8s
+      says: |
+        2 in sync, needs 1
+        switch over first, to time the pause: patronictl switchover
+        copy the missed writes of minio: mc admin heal -r ALIAS
+        for sync, Patroni isn't paused
     - run: can input.yaml drain c1
       exit: 0
-      stdout: |
-        yes: c1 can be drained. 2 services keep running.
-
-          Service  Quorum            Then
-          default  2 up, needs 1     degraded
-          minio    5 nodes, needs 4  degraded
-
-          then:     copy the missed writes of minio: mc admin heal -r ALIAS
-          assumes:  for minio, new objects have the default parity
-                    check that standard is 'EC:...' or not set:
-                      mc admin config get ALIAS storage_class
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/zb/b1 stops=0 loses=0} settled=true answer=yes
+        then: service=minio command="mc admin heal -r ALIAS"
+        assumes: service=minio run="mc admin config get ALIAS storage_class" setting=standard allowed=EC:*,rrs=*,absent
+      mentions: |
+        default 2 1 | minio 5 4 | minio
+      says: |
+        for minio, new objects have the default parity
+        check that standard is 'EC:...' or not set:
+        mc admin config get ALIAS storage_class
     # the replicas of MinIO are servers with several fragments each
     - run: whatif input.yaml kill za b1
       exit: 0
-      stdout: |
+      facts: |
+        verdict: outage
+        killed=/za,/zb/b1
+        services: name=etcd,default status=at-risk
+        services: name=sync status=degraded
+        services: name=minio status=down
+        leaders: votes=2
+          to: domain=/zc shards=1
+        groups: service=etcd name=etcd replicas=3 live=2 leader=/zb/b2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=default name=default replicas=3 live=1 leader=/zc/c1 status=at-risk writes=yes reads=yes data=tail rpo_s=30
+            rto_s=40
+        groups: service=sync name=sync replicas=3 live=2 leader=/zb/b2 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=40
+        groups: service=minio name=minio replicas=6 live=3 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        assumes: service=sync run="patronictl show-config" setting=pause allowed=false,absent
+        advice: service=minio kind=change actions="heal za and repair"
+        advice: service=minio kind=change actions="heal b1 and repair"
+      mentions: |
+        minio 3 4 | default 1 1 30s | etcd 2 2 | sync 2 sync 1 | default | minio za b1 | minio | default sync 40s | etcd 2s
+      says: |
         outage: if za and b1 fail, minio stops, default loses writes.
-
-          Service  Quorum              Now       Data
-          minio    3 nodes, needs 4    DOWN      OFFLINE
-          default  1 up, needs 1       no spare  LOST 30 s
-          etcd     2 up, needs 2       no spare  safe
-          sync     2 in sync, needs 1  degraded  safe
-
-          why:      default  it went on without the replicas that had its latest writes
-          way out:  minio  bring back za or b1
-                           copy the missed writes of minio: mc admin heal -r ALIAS
-          pauses:   default and sync  40 s
-                    etcd              2 s
-          assumes:  for sync, Patroni isn't paused
-                    check that pause is 'false' or not set: patronictl show-config
     - run: batches input.yaml
       exit: 0
-      stdout: |
-        All 6 nodes can be drained, in 3 batches.
-
-          Batch  Nodes      Writes pause  Without a spare
-          1      all of zc             -  etcd and minio
-          2      all of zb           8 s  etcd and minio
-          3      all of za           8 s  etcd and minio
-
-          then:  each batch  copy the missed writes of minio: mc admin heal -r ALIAS
-                 let the replicas of each batch catch up before the next one
+      facts: |
+        level=node keep=writes headroom=0 domains=6 gone_already=0 broken_already=0 at_least=3 proven=true
+        batches: domains=/zc/c1,/zc/c2 groups=4 as_tight=2 paused=0 pause_s=0
+          tightest: service=etcd name=etcd left=2 needed=2
+          tightest: service=minio name=minio left=4 needed=4
+          tightest: service=default name=default left=2 needed=1
+          then: service=minio command="mc admin heal -r ALIAS"
+        batches: domains=/zb/b1,/zb/b2 groups=4 as_tight=2 paused=1 pause_s=8
+          tightest: service=etcd name=etcd left=2 needed=2
+          tightest: service=minio name=minio left=4 needed=4
+          tightest: service=default name=default left=2 needed=1
+          then: service=minio command="mc admin heal -r ALIAS"
+        batches: domains=/za/a1,/za/a2 groups=4 as_tight=2 paused=2 pause_s=8
+          tightest: service=etcd name=etcd left=2 needed=2
+          tightest: service=minio name=minio left=4 needed=4
+          tightest: service=default name=default left=2 needed=1
+          then: service=minio command="mc admin heal -r ALIAS"
+      mentions: |
+        6 3 | 1 zc etcd minio | 2 zb 8s etcd minio | 3 za 8s etcd minio | minio
 
 - name: assumed-settings
   why: 'settings that no export shows: below an answer that they would change, and in the file'
@@ -167,158 +179,106 @@
   steps:
     - run: can input.yaml kill db1 --pause 1m
       exit: 0
-      stdout: |
+      facts: |
+        verdict: yes
+        can=true no_spare=2 next={domain=/b/db2 stops=2 loses=0} keep_up=/b/db2,/c/db3 settled=true answer=yes
+        assumes: service=shop run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
+            allowed=on,remote_apply,remote_write
+      mentions: |
+        etcd 2 2 | shop 2 2 | etcd | shop | db2 db3 | etcd 2s | shop 40s
+      says: |
         yes: db1 can be killed. 2 services would have no spare.
-
-          Service  Quorum         Then
-          etcd     2 up, needs 2  no spare
-          shop     2 up, needs 2  no spare
-
-          optional:  etcd  switch over first, to time the pause:
-                             etcdctl move-leader MEMBER-ID
-                     shop  switch over first, to time the pause: patronictl switchover
-          keep up:   db2 and db3
-          pauses:    etcd  2 s
-                     shop  40 s
-          assumes:   for shop, commits wait for a standby
-                     check that synchronous_commit is 'on':
-                       psql -xAc 'SHOW synchronous_commit' -c '\drds'
+        for shop, commits wait for a standby
     - run: can input.yaml kill db1 --pause 1m --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "can": true, "stops": [], "first": [], "instead": [], "no_spare": 2, "next": {"domain": "/b/db2", "stops": 2, "loses": 0}, "keep_up": ["/b/db2", "/c/db3"], "settled": true, "behind": [], "removed_voters": [], "if_leader": [], "assumes": [
-          {"service": "shop", "text": "commits wait for a standby", "run": "psql -xAc 'SHOW synchronous_commit' -c '\\drds'", "expect": "on", "setting": "synchronous_commit", "allowed": ["on", "remote_apply", "remote_write"]}], "answer": "yes", "doubts": [], "headline": "db1 can be killed. 2 services would have no spare.", "columns": ["Service", "Quorum", "Then"], "rows": [["etcd", "2 up, needs 2", "no spare"], ["shop", "2 up, needs 2", "no spare"]], "lines": [
-          {"label": "optional", "subject": "etcd", "text": "switch over first, to time the pause", "command": "etcdctl move-leader MEMBER-ID"},
-          {"label": "optional", "subject": "shop", "text": "switch over first, to time the pause", "command": "patronictl switchover"},
-          {"label": "keep up", "text": "db2 and db3"},
-          {"label": "pauses", "subject": "etcd", "text": "2 s"},
-          {"label": "pauses", "subject": "shop", "text": "40 s"},
-          {"label": "assumes", "text": "for shop, commits wait for a standby"},
-          {"label": "assumes", "text": "check that synchronous_commit is 'on'", "command": "psql -xAc 'SHOW synchronous_commit' -c '\\drds'"}]}
+      facts: |
+        can=true no_spare=2 next={domain=/b/db2 stops=2 loses=0} keep_up=/b/db2,/c/db3 settled=true answer=yes
+        assumes: service=shop run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
+            allowed=on,remote_apply,remote_write
     - run: can input.yaml drain db1
       exit: 0
-      stdout: |
-        yes: db1 can be drained. 2 services would have no spare.
-
-          Service  Quorum         Then
-          etcd     2 up, needs 2  no spare
-          shop     2 up, needs 2  no spare
-
-          optional:  shop  switch over first, to time the pause: patronictl switchover
-          keep up:   db2 and db3
-          pauses:    shop  8 s
-          assumes:   for shop, Patroni isn't paused
-                     check that pause is 'false' or not set: patronictl show-config
+      facts: |
+        verdict: yes
+        can=true no_spare=2 next={domain=/b/db2 stops=2 loses=0} keep_up=/b/db2,/c/db3 settled=true answer=yes
+        assumes: service=shop run="patronictl show-config" setting=pause allowed=false,absent
+      mentions: |
+        etcd 2 2 | shop 2 2 | shop | db2 db3 | shop 8s
     - run: whatif --verbose input.yaml kill db1
       exit: 0
-      stdout: |
+      facts: |
+        killed=/a/db1 leaders={votes=2}
+        services: name=etcd,shop status=at-risk
+        groups: service=etcd name=etcd replicas=3 live=2 leader=/b/db2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=shop name=shop replicas=3 live=2 leader=/b/db2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=40
+        assumes: service=shop run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
+            allowed=on,remote_apply,remote_write
+      mentions: |
+        db1 shop | shop 2 2 0 40s | etcd 2 2 0 2s | shop etcd 2 3 | shop 40s | 30s 10s | etcd 2s | 1s 1s | 2 | db2 1 0
+      says: |
         pause: if db1 fails, shop pauses.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          shop     2 up, needs 2  no spare  safe  0    40 s
-          etcd     2 up, needs 2  no spare  safe  0    2 s
-
-          why:      shop and etcd  2 of 3 replicas are up
-                                   losing one more can cause an outage
-          pauses:   shop  40 s
-                          detect 30 s + elect 10 s
-                    etcd  2 s
-                          detect 1 s + elect 1 s
-          leaders:  2 are re-elected
-                    db2 leads about 1 shard instead of 0
-          assumes:  for shop, commits wait for a standby
-                    check that synchronous_commit is 'on':
-                      psql -xAc 'SHOW synchronous_commit' -c '\drds'
+        db2 leads about 1 shard instead of 0
     - run: check local.yaml
       exit: 1
-      stdout: |
-        local.yaml:10:15: error[FL202] 'shop' loses recent writes if az a fails
-           |
-        10 |     survive: [az]
-           |               ^~
-           = why: its primary is there, and the other copies can lag by 30 s
-           = fix: to accept the risk, set 'may_lose: 30s' for shop
-
-          If one fails  node                       az
-          etcd          pauses 2 s                 pauses 2 s
-          shop          loses 30 s, pauses 40 s  ✕ loses 30 s, pauses 40 s
-
-        failed: 1 requirement is missed
+      facts: |
+        verdict: failed
+        printed: error[FL202]
+        files: file=local.yaml
+          diagnostics: code=FL202 severity=error line=10 column=15 service=shop group=shop domains=/a
+            advice: kind=accept
+              edits: do=set service=shop key=may_lose value=30s
+          services: name=etcd groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
+          services: name=shop groups=1 tolerance={writes={az=1 node=1} reads={az=2 node=2} data={az=0 node=0}}
+      mentions: |
+        shop | 30s | 30s shop | etcd 2s 2s | shop 30s 40s 30s 40s
     - run: can local.yaml kill db1 --pause 1m
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        instead=/b,/c settled=true answer=no
+        stops: service=shop name=shop harm=recent-writes
+        first: do=hand-over service=shop name=shop shards=1 command="patronictl switchover"
+        if_leader: service=shop name=shop domain=/a/db1 harm=recent-writes
+      mentions: |
+        shop 2 1 30s | etcd 2 2 | shop | shop | b c
+      says: |
         no: db1 can't be killed. shop would lose writes.
-
-          Service  Quorum         Then      Data
-          shop     2 up, needs 1  degraded  LOST 30 s
-          etcd     2 up, needs 2  no spare  safe
-
-          why:      shop  it went on without the replicas that had its latest writes
-          first:    hand over shop: patronictl switchover
-          instead:  b or c can be killed
-          assumes:  db1 leads shop, because it is listed first
+        hand over shop: patronictl switchover
+        db1 leads shop, because it is listed first
     - run: check wrong.yaml
       exit: 1
-      stdout: |
-        wrong.yaml:8:25: error[FL055] 'of' is not a valid value for 'synchronous_commit'
-          |
-        8 |     synchronous_commit: of
-          |                         ^~
-          = fix: did you mean 'off'?
-
-          more:  faultline explain FL055
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL055]
+        files: file=wrong.yaml
+          diagnostics: code=FL055 severity=error line=8 column=25
+      mentions: |
+        synchronous_commit | off
+      says: |
+        'of' is not a valid value for 'synchronous_commit'
     - run: render input.yaml kill db1 --size 120x30 -p groups -k j
       exit: 0
-      stdout: |2
-         input.yaml (simulation)                                                               Replicas  Map  Shards  Timeline
-
-          PAUSE   shop pauses.  db1 failed.
-
-         Shard             Now                         Replicas     Data (RPO)         Stopped (RTO)     Leader
-         etcd              no spare                    2 of 3 up    safe               for 2 s           elected
-        >shop              no spare                    2 of 3 up    safe               for 40 s          db2
-         ─ shop ───────────────────────────────────────────────────────────────────────────────────────────────────────────────
-          Service  Quorum         Now       Data  RPO  RTO
-          shop     2 up, needs 2  no spare  safe  0    40 s
-          db1  DEAD   replica, in a
-          db2  up     leader, in b
-          db3  up     replica, in c
-          why:      2 of 3 replicas are up
-                    losing one more can cause an outage
-          pauses:   40 s
-                    detect 30 s + elect 10 s
-          assumes:  for shop, commits wait for a standby
-                    check that synchronous_commit is 'on': psql -xAc 'SHOW synchronous_commit' -c '\drds'
-
-          Next failures that would hurt, worst first
-            node db2: read-only
-            node db3: read-only
-          needs      etcd (read-only without it)
-
-
-
-
-         ─ start › kill db1 ───────────────────────────────────────────────────────────────────────────────────────────────────
-         ↑↓ choose   R heal db1   5 on the map   f filter   u undo   > sort   ? help   q quit
+      text: [DEAD]
+      not_text: [DOWN, LOST]
+      mentions: |
+        db1 | 2 3 2s | 2 3 40s db2 | 2 2 0 40s | db1 | db2 | db3 | 2 3 | 40s | 30s 10s | db2 | db3 | db1 | db1 5
+      says: |
+        shop pauses.
+        for shop, commits wait for a standby
+        check that synchronous_commit is 'on': psql -xAc 'SHOW synchronous_commit' -c '\drds'
+        node db2: read-only
+        needs
+        etcd (read-only without it)
     - run: whatif --verbose zookeeper.yaml kill n1
       exit: 0
-      stdout: |
+      facts: |
+        killed=/n1 leaders={votes=2}
+        services: name=new,old status=at-risk
+        groups: service=new name=new replicas=3 live=2 leader=/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=11
+        groups: service=old name=old replicas=3 live=2 leader=/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+      mentions: |
+        n1 | 2 2 0 11s | 2 2 0 30s | 2 3 | 11s | 10s 1s | 30s | 10s 20s | 2 | n2 1 0
+      says: |
         pause: if n1 fails, both services pause.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          new      2 up, needs 2  no spare  safe  0    11 s
-          old      2 up, needs 2  no spare  safe  0    30 s
-
-          why:      new and old  2 of 3 replicas are up
-                                 losing one more can cause an outage
-          pauses:   new  11 s
-                         detect 10 s + elect 1 s
-                    old  30 s
-                         detect 10 s + elect 20 s
-          leaders:  2 are re-elected
-                    n2 leads about 1 shard instead of 0
 
 - name: can
   fixture: can
@@ -326,196 +286,221 @@
     # one broker is down already
     - run: can input.yaml drain b-1
       exit: 1
-      stdout: |
-        no: b-1 can't be drained. orders would stop.
-
-          Service                    Quorum              Then
-          orders, 2 of 3 partitions  1 in sync, needs 2  READ-ONLY
-          orders-0                   2 in sync, needs 2  no spare
-
-          already down:  b8
-          first:         move orders-1 from b5 to a new machine in rack b-2
-                         move orders-2 from b5 to b1
-                         and more, because this remains:
-                           orders needs a majority of controllers, which the file lacks
-          instead:       b-2 or c can be drained
+      facts: |
+        verdict: no
+        instead=/b/b-2,/c
+            now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
+            answer=no
+        stops: service=orders name=orders-1,orders-2 harm=writes
+        first: do=move service=orders name=orders-2 from=/b/b-1/b5 to=/a/a-1/b1
+        first: do=edit
+        advice: kind=change
+          edits: do=move service=orders shard=orders-1 from=/b/b-1/b5 new_machine_in=/b/b-2 role=voter
+          edits: do=move service=orders shard=orders-2 from=/b/b-1/b5 to=/a/a-1/b1 role=voter
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders 2 3 1 2 | orders-0 2 2 | b8 | orders-1 b5 b-2 | orders-2 b5 b1 | orders | b-2 c
     - run: can input.yaml drain a-1
       exit: 1
-      stdout: |
-        no: a-1 can't be drained. orders would stop.
-
-          Service   Quorum              Then
-          orders-1  1 in sync, needs 2  READ-ONLY
-          orders-0  2 in sync, needs 2  no spare
-
-          already down:  b8
-          first:         bring back b8
-          instead:       b-2 or c can be drained
+      facts: |
+        verdict: no
+        instead=/b/b-2,/c
+            now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
+            answer=no
+        stops: service=orders name=orders-1 harm=writes
+        first: do=heal domain=/c/c-2/b8
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders-1 1 2 | orders-0 2 2 | b8 | b8 | b-2 c
     - run: can input.yaml drain b7
       exit: 0
-      stdout: |
-        yes: b7 can be drained. orders would have no spare.
-
-          Service                    Quorum              Then
-          orders, 2 of 3 partitions  2 in sync, needs 2  no spare
-
-          already down:  b8
-          keep up:       b1, b4 and b5
+      facts: |
+        verdict: yes
+        can=true no_spare=2
+            now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
+            next={domain=/b/b-1/b4 stops=2 loses=0} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 answer=yes
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders 2 3 2 2 | b8 | b1 b4 b5
     - run: can input.yaml drain b8
       exit: 0
-      stdout: |
+      facts: |
+        verdict: yes
+        can=true no_spare=0
+            now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
+            next={domain=/a/a-1/b2 stops=1 loses=0} answer=yes
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders-1 2 2 | b8
+      says: |
         yes: b8 can be drained. It is down already.
-
-          Service   Quorum              Then
-          orders-1  2 in sync, needs 2  no spare
-
-          already down:  b8
     - run: can input.yaml drain b7 --after heal
       exit: 0
-      stdout: |
-        yes: b7 can be drained. orders would have no spare.
-
-          Service                    Quorum              Then
-          orders, 2 of 3 partitions  2 in sync, needs 2  no spare
-
-          keep up:  b1, b4 and b5
+      facts: |
+        verdict: yes
+        can=true no_spare=2 next={domain=/b/b-1/b4 stops=2 loses=0} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 settled=true answer=yes
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders 2 3 2 2 | b1 b4 b5
     - run: can input.yaml drain b7 --after "heal b8"
       exit: 0
-      stdout: |
-        yes: b7 can be drained. orders would have no spare.
-
-          Service                    Quorum              Then
-          orders, 2 of 3 partitions  2 in sync, needs 2  no spare
-
-          keep up:  b1, b4 and b5
+      facts: |
+        verdict: yes
+        can=true no_spare=2 now={writes=0 reads=0 data=0 next={data={groups=1 domain=/a/a-2/b3}}} next={domain=/b/b-1/b4 stops=2 loses=0}
+            keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 settled=true answer=yes
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders 2 3 2 2 | b1 b4 b5
     - run: can input.yaml drain b7 --after "heal b8" --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "can": true, "stops": [], "first": [], "instead": [], "no_spare": 2, "now": {"down": [], "writes": 0, "reads": 0, "data": 0, "next": {"data": {"groups": 1, "domain": "/a/a-2/b3"}}}, "next": {"domain": "/b/b-1/b4", "stops": 2, "loses": 0}, "keep_up": ["/a/a-1/b1", "/b/b-1/b4", "/b/b-1/b5"], "settled": true, "behind": [], "removed_voters": [], "if_leader": [], "answer": "yes", "doubts": [
-          {"id": "kafka-controllers", "service": "orders", "text": "orders needs a majority of controllers, which the file lacks", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "add them with the system kraft, and needs: {controllers: freeze}", "decides": false},
-          {"id": "postgres-patroni-etcd", "service": "archive", "text": "archive needs a majority of the servers of its consensus store, which the file lacks", "reading": "service", "run": "etcdctl member list -w json", "fix": "add them with the system etcd, and needs: {etcd: read-only}", "decides": false}], "headline": "b7 can be drained. orders would have no spare.", "columns": ["Service", "Quorum", "Then"], "rows": [["orders, 2 of 3 partitions", "2 in sync, needs 2", "no spare"]], "lines": [
-          {"label": "keep up", "text": "b1, b4 and b5"}]}
+      facts: |
+        can=true no_spare=2 now={writes=0 reads=0 data=0 next={data={groups=1 domain=/a/a-2/b3}}} next={domain=/b/b-1/b4 stops=2 loses=0}
+            keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 settled=true answer=yes
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
     - run: can input.yaml drain b7 --after "heal b8 then kill b3"
       exit: 0
-      stdout: |
-        yes: b7 can be drained. orders would have no spare.
-
-          Service                    Quorum              Then
-          orders, 2 of 3 partitions  2 in sync, needs 2  no spare
-
-          keep up:  b1, b4 and b5
-          assumes:  archive keeps a majority of the servers of its consensus store
+      facts: |
+        verdict: yes
+        can=true no_spare=2 now={writes=0 reads=0 data=1 next={writes={groups=1 domain=/b/b-2/b6} reads={groups=1 domain=/b/b-2/b6}}}
+            next={domain=/b/b-2/b6 stops=1 loses=1} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 answer=yes
+        assumes: service=archive
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders 2 3 2 2 | b1 b4 b5
     - run: can repaired.yaml drain b1
       exit: 0
-      stdout: |
-        yes: b1 can be drained. db would have no spare.
-
-          Service  Quorum         Then
-          db       2 up, needs 2  no spare
-
-          keep up:  b2 and b3
+      facts: |
+        verdict: yes
+        can=true no_spare=1 now={writes=0 reads=0 data=0} next={domain=/b2 stops=1 loses=0} keep_up=/b2,/b3 settled=true answer=yes
+      mentions: |
+        db 2 2 | b2 b3
     - run: can input.yaml drain b7 --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "can": true, "stops": [], "first": [], "instead": [], "no_spare": 2, "now": {"down": ["/c/c-2/b8"], "writes": 0, "reads": 0, "data": 0, "next": {"writes": {"groups": 1, "domain": "/a/a-1/b2"}, "data": {"groups": 1, "domain": "/a/a-2/b3"}}}, "next": {"domain": "/b/b-1/b4", "stops": 2, "loses": 0}, "keep_up": ["/a/a-1/b1", "/b/b-1/b4", "/b/b-1/b5"], "settled": false, "behind": [], "removed_voters": [], "if_leader": [], "answer": "yes", "doubts": [
-          {"id": "kafka-controllers", "service": "orders", "text": "orders needs a majority of controllers, which the file lacks", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "add them with the system kraft, and needs: {controllers: freeze}", "decides": false},
-          {"id": "postgres-patroni-etcd", "service": "archive", "text": "archive needs a majority of the servers of its consensus store, which the file lacks", "reading": "service", "run": "etcdctl member list -w json", "fix": "add them with the system etcd, and needs: {etcd: read-only}", "decides": false}], "headline": "b7 can be drained. orders would have no spare.", "columns": ["Service", "Quorum", "Then"], "rows": [["orders, 2 of 3 partitions", "2 in sync, needs 2", "no spare"]], "lines": [
-          {"label": "already down", "text": "b8"},
-          {"label": "keep up", "text": "b1, b4 and b5"}]}
+      facts: |
+        can=true no_spare=2
+            now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
+            next={domain=/b/b-1/b4 stops=2 loses=0} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 answer=yes
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
     - run: can input.yaml drain b1 --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "can": false, "incomplete": "orders needs a majority of controllers, which the file lacks", "stops": [], "first": [], "instead": ["/b/b-2", "/c/c-1"], "now": {"down": ["/c/c-2/b8"], "writes": 0, "reads": 0, "data": 0, "next": {"writes": {"groups": 1, "domain": "/a/a-1/b2"}, "data": {"groups": 1, "domain": "/a/a-2/b3"}}}, "settled": false, "behind": [], "removed_voters": [], "if_leader": [], "answer": "unknown", "doubts": [
-          {"id": "kafka-controllers", "service": "orders", "text": "orders needs a majority of controllers, which the file lacks", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "add them with the system kraft, and needs: {controllers: freeze}", "decides": true},
-          {"id": "postgres-patroni-etcd", "service": "archive", "text": "archive needs a majority of the servers of its consensus store, which the file lacks", "reading": "service", "run": "etcdctl member list -w json", "fix": "add them with the system etcd, and needs: {etcd: read-only}", "decides": false}], "headline": "can't tell whether b1 can be drained.", "columns": ["Service", "Quorum", "Then", "In doubt"], "rows": [["orders-0", "2 in sync, needs 2", "no spare", "yes"]], "lines": [
-          {"label": "already down", "text": "b8"},
-          {"label": "unknown", "text": "orders needs a majority of controllers, which the file lacks"},
-          {"label": "risk", "text": "if they run on the same machines, they could lose their quorum"},
-          {"label": "find out", "text": "run", "command": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"},
-          {"label": "find out", "text": "or add them with the system kraft, and needs: {controllers: freeze}"},
-          {"label": "find out", "text": "or, if you know better, add", "command": "--assume kafka-controllers"},
-          {"label": "instead", "text": "b-2 or c-1 can be drained"}]}
+      facts: |
+        instead=/b/b-2,/c/c-1
+            now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
+            answer=unknown
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
     - run: can all-up.yaml drain b2 --headroom 1
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        settled=true answer=no
+        stops: service=orders name=orders-1 harm=headroom
+        first: do=move service=orders name=orders-1 from=/a/a-1/b2 to=/a/a-1/b1
+        advice: kind=change
+          edits: do=move service=orders shard=orders-1 from=/a/a-1/b2 to=/a/a-1/b1 role=voter
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders-1 2 2 | orders 1 | orders-1 b2 b1
+      says: |
         no: b2 can't be drained. Too little headroom would be left.
-
-          Service   Quorum              Then
-          orders-1  2 in sync, needs 2  no spare
-
-          why:    orders would not survive 1 more failure
-          first:  move orders-1 from b2 to b1
-                    how: kafka-reassign-partitions.sh --execute
+        orders would not survive 1 more failure
+        how: kafka-reassign-partitions.sh --execute
     # archive survives one further failure now, but not two: the answer is no, as with --headroom 1
     - run: can all-up.yaml drain b6 --headroom 2
       exit: 1
-      stdout: |
-        no: b6 can't be drained. Too little headroom would be left.
-
-          Service  Quorum        Then
-          archive  primary only  no spare
-
-          why:    archive would not survive 2 more failures
-          first:  move archive from b6 to a new machine in rack b-1
-                    how: start Patroni there, let it catch up, then stop the old member
+      facts: |
+        verdict: no
+        settled=true answer=no
+        stops: service=archive name=archive harm=headroom
+        first: do=edit
+        advice: kind=change
+          edits: do=move service=archive shard=archive from=/b/b-2/b6 new_machine_in=/b/b-1 role=standby
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        archive | archive 2 | archive b6 b-1
+      says: |
+        how: start Patroni there, let it catch up, then stop the old member
     - run: can all-up.yaml drain b1 b2 b4
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        instead=/b/b-1/b5,/b/b-2,/c/c-1,/c/c-2 part=/a/a-1/b1,/a/a-1/b2 settled=true answer=no
+        stops: service=orders name=orders-0 harm=writes
+        first: do=move service=orders name=orders-0 from=/b/b-1/b4 to=/b/b-1/b5
+        advice: kind=change
+          edits: do=move service=orders shard=orders-0 from=/b/b-1/b4 to=/b/b-1/b5 role=voter
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        orders-0 1 2 | orders 2 3 2 2 | orders-0 b4 b5 | orders | b1 b2
+      says: |
         no: b1, b2 and b4 can't be drained together. orders would stop.
-
-          Service                    Quorum              Then
-          orders-0                   1 in sync, needs 2  READ-ONLY
-          orders, 2 of 3 partitions  2 in sync, needs 2  no spare
-
-          first:    move orders-0 from b4 to b5
-                      how: kafka-reassign-partitions.sh --execute
-                    and more, because this remains:
-                      orders needs a majority of controllers, which the file lacks
-          instead:  b1 and b2 alone can be drained
     - run: can all-up.yaml kill b3
       exit: 1
-      stdout: |
-        no: b3 can't be killed. archive would lose writes.
-
-          Service  Quorum        Then         Data
-          archive  primary only  pauses 40 s  LOST 30 s
-
-          why:      the replica on b6 was behind when it took over
-          first:    hand over archive: patronictl switchover
-          instead:  a-1, b4, b5 or b-2 can be killed
+      facts: |
+        verdict: no
+        instead=/a/a-1,/b/b-1/b4,/b/b-1/b5,/b/b-2,/c/c-1,/c/c-2 settled=true answer=no
+        stops: service=archive name=archive harm=recent-writes
+        first: do=hand-over service=archive name=archive shards=1 command="patronictl switchover"
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        archive 40s 30s | b6 | archive | a-1 b4 b5 b-2
     - run: can all-up.yaml kill b3 --pause 1h
       exit: 1
-      stdout: |
-        no: b3 can't be killed. archive would lose writes.
-
-          Service  Quorum        Then      Data
-          archive  primary only  no spare  LOST 30 s
-
-          why:      the replica on b6 was behind when it took over
-          first:    hand over archive: patronictl switchover
-          instead:  a-1, b4, b5 or b-2 can be killed
+      facts: |
+        verdict: no
+        instead=/a/a-1,/b/b-1/b4,/b/b-1/b5,/b/b-2,/c/c-1,/c/c-2 settled=true answer=no
+        stops: service=archive name=archive harm=recent-writes
+        first: do=hand-over service=archive name=archive shards=1 command="patronictl switchover"
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
+      mentions: |
+        archive 30s | b6 | archive | a-1 b4 b5 b-2
     # exports, and the output of a command
     - run: can topics.txt drain broker-1
       exit: 0
-      stdout: |
-        yes: broker-1 can be drained. kafka-min2 would have no spare.
-
-          Service     Quorum              Then
-          kafka-min2  2 in sync, needs 2  no spare
-
-          keep up:  broker-2 and broker-3
-          assumes:  kafka-min2 keeps a majority of controllers
-                    to check, run:
-                      kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/broker-2 stops=1 loses=0} keep_up=/broker-2,/broker-3 settled=true answer=yes
+        assumes: service=kafka-min2
+        doubts: id=kafka-controllers service=kafka-min2 reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+      mentions: |
+        kafka-min2 2 2 | broker-2 broker-3
+      says: |
+        to check, run:
     - run: can drain broker-1 and drain broker-2 -- cat topics.txt
       exit: 1
-      stdout: |
-        no: broker-1 and broker-2 can't be drained together. kafka-min2 would stop.
-
-          Service     Quorum              Then
-          kafka-min2  1 in sync, needs 2  READ-ONLY
-
-          instead:  broker-1 alone can be drained
+      text: ['^no:']
+      mentions: |
+        kafka-min2 1 2 | broker-1
     # wrong questions
     - run: can input.yaml
       exit: 2
@@ -554,16 +539,11 @@
     # a broken placement file ends the wait
     - run: can broken.yaml drain b1 --wait 2s
       exit: 1
-      stdout: |
-        broken.yaml:2:11: error[FL001] '[' is not closed
-          |
-        2 | topology: [b1, b2
-          |           ^
-          = fix: add the closing ']'
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=broken.yaml
+          diagnostics: code=FL001 severity=error line=2 column=11
     - run: can input.yaml drain b8 -- cat topics.txt
       exit: 2
       stderr: |
@@ -572,67 +552,64 @@
     # with 'replication_factor', the system chooses the machines, so no moves are suggested
     - run: can chosen.yaml drain a
       exit: 1
-      stdout: |
-        no: a can't be drained. l would stop.
-
-          Service  Quorum              Then
-          l        1 in sync, needs 2  DOWN
-          k        2 in sync, needs 2  no spare
-          m        2 up, needs 2       no spare
-
-          first:    set 'size: 3' in place of 'replication_factor' for l
-                      how: ceph osd pool set POOL size 3
-                      cost: disk space for three copies
-          instead:  r3 or r4 can be drained
+      facts: |
+        verdict: no
+        instead=/r3,/r4 settled=true answer=no
+        stops: service=l name=l harm=writes
+        first: do=edit
+        advice: kind=change
+          edits: do=set service=l key=size value=3 replaces=replication_factor
+        doubts: id=kafka-controllers service=k reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=ceph-link service=l reading=more
+        doubts: id=ceph-monitors service=l reading=service run="ceph mon dump --format json"
+      mentions: |
+        l 1 2 | k 2 2 | m 2 2 | 3 replication_factor l | 3 | r3 r4
+      says: |
+        set 'size: 3' in place of 'replication_factor' for l
+        how: ceph osd pool set POOL size 3
+        cost: disk space for three copies
     - run: can chosen.yaml drain r1
       exit: 1
-      stdout: |
-        no: r1 can't be drained. 3 services would stop.
-
-          Service  Quorum              Then
-          l        1 in sync, needs 2  DOWN
-          m        1 up, needs 2       DOWN
-          k        1 in sync, needs 2  READ-ONLY
-
-          first:    set 'size: 4' in place of 'replication_factor' for l
-                    move k from node b to node e
-                    move m from node b to node e
-                      how: ceph osd pool set POOL size 4
-                      how: kafka-reassign-partitions.sh --execute
-                      how: add a node there, then nodetool decommission the old one
-                      cost: disk space for four copies
-                    and more, because this remains:
-                      l needs a majority of monitors, which the file lacks
-          instead:  r3 or r4 can be drained
+      facts: |
+        verdict: no
+        instead=/r3,/r4 settled=true answer=no
+        stops: service=k name=k harm=writes
+        stops: service=l name=l harm=writes
+        stops: service=m name=m harm=writes
+        first: do=move service=k name=k from=/r1/b to=/r3/e
+        first: do=move service=m name=m from=/r1/b to=/r3/e
+        first: do=edit
+        advice: kind=change
+          edits: do=set service=l key=size value=4 replaces=replication_factor
+          edits: do=move service=k shard=k from=/r1/b to=/r3/e role=voter
+          edits: do=move service=m shard=m from=/r1/b to=/r3/e role=voter
+        doubts: id=kafka-controllers service=k reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=ceph-link service=l reading=more
+        doubts: id=ceph-monitors service=l reading=service run="ceph mon dump --format json"
+      mentions: |
+        l 1 2 | m 1 2 | k 1 2 | 4 replication_factor l | k b e | m b e | 4 | l | r3 r4
+      says: |
+        move k from node b to node e
+        cost: disk space for four copies
+        l needs a majority of monitors, which the file lacks
     # commands that can't be run, and output that says nothing about the cluster
     # a command that fails may have printed only a part
     - run: can drain broker-1 -- cat topics.txt
       exit: 0
-      stdout: |
-        yes: broker-1 can be drained. kafka-min2 would have no spare.
-
-          Service     Quorum              Then
-          kafka-min2  2 in sync, needs 2  no spare
-
-          keep up:  broker-2 and broker-3
-          assumes:  in-sync replicas have caught up, although Kafka lets them lag for 30 s
-                    kafka-min2 keeps a majority of controllers
-                    to check, run:
-                      kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
+      text: ['^yes:']
+      mentions: |
+        kafka-min2 2 2 | broker-2 broker-3
+      says: |
+        in-sync replicas have caught up, although Kafka lets them lag for 30 s
     - run: can drain broker-1 -- sh -c 'cat topics.txt; exit 1'
       exit: 3
-      stdout: |
-        no: can't tell whether broker-1 can be drained.
-
-          Service     Quorum              Then
-          kafka-min2  2 in sync, needs 2  no spare
-
-          unknown:   'sh' failed, so the outputs can be incomplete
-          risk:      if a shard that isn't listed has no spare, it would stop
-          find out:  if you know better, add: --assume exports-failed
-      stderr: |
-        faultline: 'sh' failed, with status 1
-        sh: warning[FL099] 'sh' failed, so the outputs can be incomplete
+      text: ['^no:']
+      mentions: |
+        sh 1 | sh sh | kafka-min2 2 2 | sh
+      says: |
+        if you know better, add: --assume exports-failed
     - run: can drain b1 -- no-such-command
       exit: 2
       stderr: |
@@ -656,36 +633,39 @@
     # a network that is shut down cuts off its members
     - run: can ../odds-simulated/network.yaml drain wan
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        settled=true answer=no
+        stops: service=db name=db harm=writes
+        stops: service=app name=app harm=writes
+        doubts: id=placement service=web reading=place
+      mentions: |
+        db 1 2 | app 1 1 1 db | web 1 2 1
+      says: |
         no: wan can't be killed. 2 services would stop.
-
-          Service  Quorum                 Then
-          db       1 reachable, needs 2   DOWN
-          └ app    side 1: 1 up, needs 1  WAITS FOR db
-          web      side 1: 2 up, needs 1  degraded
     # the longest of several pauses
     - run: can pauses.yaml drain n1
       exit: 1
-      stdout: |
-        no: n1 can't be drained. 2 services would pause.
-
-          Service  Quorum         Then
-          r2       2 up, needs 2  pauses 5 min 5 s
-          r3       2 up, needs 2  pauses 7 min
-          r1       2 up, needs 2  no spare
-
-          instead:  b or c can be drained
-                    if the pause is acceptable, add: --pause 8m
-          assumes:  n1 leads r2, because it is listed first
-                    n1 leads r3, because it is listed first
+      facts: |
+        verdict: no
+        instead=/b,/c settled=true answer=no
+        stops: service=r2 name=r2 harm=pause pause_s=302
+        stops: service=r3 name=r3 harm=pause pause_s=422
+        advice: kind=accept options=--pause,8m
+        if_leader: service=r2 name=r2 domain=/a/n1 harm=pause
+        if_leader: service=r3 name=r3 domain=/a/n1 harm=pause
+      mentions: |
+        r2 2 2 5min 5s | r3 2 2 7min | r1 2 2 | b c | 8m
     # a shard that has stopped has no spare replicas to keep
     - run: can stopped.yaml drain wan --after "kill n1 n2"
       exit: 0
-      stdout: |
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/n3 stops=0 loses=1} answer=yes
+      mentions: |
+        db 1 2
+      says: |
         yes: wan can be killed. No service stops because of it.
-
-          Service  Quorum                Then  Data
-          db       1 reachable, needs 2  DOWN  may lose writes
 
 - name: can-caveats
   fixture: can-caveats
@@ -693,210 +673,177 @@
     # a yes that needs members to have lost their votes
     - run: can input.yaml drain n4 --after "drain n2 n3" --pause 10s
       exit: 0
-      stdout: |
-        yes: n4 can be drained. consul would have no spare.
-
-          Service  Quorum         Then
-          consul   2 up, needs 2  no spare
-
-          why:      it needs fewer votes now, because it has removed the missing voters
-          first:    check that consul has removed n2 and n3 from its voters
-          keep up:  n1 and n5
-          assumes:  for consul, failed servers lose their vote
-                    check that CleanupDeadServers is 'true':
-                      consul operator autopilot get-config
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/n1 stops=1 loses=0} keep_up=/n1,/n5 answer=yes
+        removed_voters: service=consul name=consul domains=/n2,/n3
+        assumes: service=consul run="consul operator autopilot get-config" setting=CleanupDeadServers allowed=true
+      mentions: |
+        consul 2 2 | consul n2 n3 | n1 n5
+      says: |
+        it needs fewer votes now, because it has removed the missing voters
+        check that consul has removed n2 and n3 from its voters
+        for consul, failed servers lose their vote
+        check that CleanupDeadServers is 'true':
+        consul operator autopilot get-config
     - run: can input.yaml drain n4 --after "kill n2 then kill n3" --pause 10s
       exit: 0
-      stdout: |
-        yes: n4 can be drained. consul would have no spare.
-
-          Service  Quorum         Then
-          consul   2 up, needs 2  no spare
-
-          why:      it needs fewer votes now, because it has removed the missing voters
-          first:    check that consul has removed n2 and n3 from its voters
-          keep up:  n1 and n5
-          assumes:  for consul, failed servers lose their vote
-                    check that CleanupDeadServers is 'true':
-                      consul operator autopilot get-config
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/n1 stops=1 loses=0} keep_up=/n1,/n5 answer=yes
+        removed_voters: service=consul name=consul domains=/n2,/n3
+        assumes: service=consul run="consul operator autopilot get-config" setting=CleanupDeadServers allowed=true
+      mentions: |
+        consul 2 2 | consul n2 n3 | n1 n5
     - run: can input.yaml drain g2 --after "kill g1"
       exit: 0
-      stdout: |
-        yes: g2 can be drained. galera would have no spare.
-
-          Service  Quorum         Then
-          galera   1 up, needs 1  no spare
-
-          why:      it needs fewer votes now, because it has removed the missing voters
-          risk:     if g3 fails meanwhile, the data of galera is offline
-          first:    check that galera has removed g1 from its voters
-          keep up:  g3
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/g3 stops=1 loses=0} data_risk={domain=/g3 data=lost shards=1} keep_up=/g3 answer=yes
+        removed_voters: service=galera name=galera domains=/g1
+      mentions: |
+        galera 1 1 | g3 galera | galera g1 | g3
     # a majority of all members is left, they are back, or the voters never change
     - run: can input.yaml drain n3 --after "drain n2" --pause 10s
       exit: 0
-      stdout: |
-        yes: n3 can be drained. consul keeps running.
-
-          Service  Quorum         Then
-          consul   3 up, needs 2  degraded
-
-          why:  it needs fewer votes now, because it has removed the missing voters
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/m1 stops=0 loses=0} answer=yes
+      mentions: |
+        consul 3 2
     - run: can input.yaml drain n4 --after "drain n2 n3 then heal" --pause 10s
       exit: 0
-      stdout: |
-        yes: n4 can be drained. consul keeps running.
-
-          Service  Quorum         Then
-          consul   4 up, needs 3  degraded
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/m1 stops=0 loses=0} settled=true answer=yes
+      mentions: |
+        consul 4 3
     - run: can input.yaml drain e3 --after "drain e2"
       exit: 0
-      stdout: |
-        yes: e3 can be drained. etcd would have no spare.
-
-          Service  Quorum         Then
-          etcd     3 up, needs 3  no spare
-
-          keep up:  e1, e4 and e5
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/e1 stops=1 loses=0} keep_up=/e1,/e4,/e5 answer=yes
+      mentions: |
+        etcd 3 3 | e1 e4 e5
     # the answer depends on a leader that the file doesn't name
     - run: can input.yaml drain n1
       exit: 1
-      stdout: |
-        no: n1 can't be drained. consul would pause.
-
-          Service  Quorum         Then
-          consul   4 up, needs 3  pauses 10 s
-
-          first:    hand over consul: consul operator raft transfer-leader
-          instead:  n2, n3, n4 or n5 can be drained
-                    if the pause is acceptable, add: --pause 10s
-          assumes:  n1 leads consul, because it is listed first
+      facts: |
+        verdict: no
+        instead=/n2,/n3,/n4,/n5,/g1,/g2,/g3,/e1,/e2,/e3 settled=true answer=no
+        stops: service=consul name=consul harm=pause pause_s=10
+        first: do=hand-over service=consul name=consul shards=1 command="consul operator raft transfer-leader"
+        advice: kind=accept options=--pause,10s
+        if_leader: service=consul name=consul domain=/n1 harm=pause
+      mentions: |
+        consul 4 3 10s | consul consul | n2 n3 n4 n5 | 10s
+      says: |
+        hand over consul: consul operator raft transfer-leader
     - run: can input.yaml drain n3
       exit: 0
-      stdout: |
-        yes: n3 can be drained. consul keeps running.
-
-          Service  Quorum         Then
-          consul   4 up, needs 3  degraded
-
-          risk:   if n3 leads consul, writes pause for 10 s
-          first:  if n3 leads consul, hand over: consul operator raft transfer-leader
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/m1 stops=0 loses=0} settled=true answer=yes
+        if_leader: service=consul name=consul domain=/n3 harm=pause
+      mentions: |
+        consul 4 3 | n3 consul 10s | n3 consul consul
+      says: |
+        if n3 leads consul, writes pause for 10 s
+        if n3 leads consul, hand over: consul operator raft transfer-leader
     - run: can input.yaml drain n2 --after "drain n1"
       exit: 1
-      stdout: |
-        no: n2 can't be drained. consul would pause.
-
-          Service  Quorum         Then
-          consul   3 up, needs 2  pauses 10 s
-
-          why:      it needs fewer votes now, because it has removed the missing voters
-          first:    hand over consul: consul operator raft transfer-leader
-          instead:  n3, n4, n5 or g1 can be drained
-                    if the pause is acceptable, add: --pause 10s
-          assumes:  n2 leads consul
+      facts: |
+        verdict: no
+        instead=/n3,/n4,/n5,/g1,/g2,/g3,/e1,/e2,/e3,/e4 answer=no
+        stops: service=consul name=consul harm=pause pause_s=10
+        first: do=hand-over service=consul name=consul shards=1 command="consul operator raft transfer-leader"
+        advice: kind=accept options=--pause,10s
+        if_leader: service=consul name=consul domain=/n2 harm=pause
+      mentions: |
+        consul 3 2 10s | consul consul | n3 n4 n5 g1 | 10s
+      says: |
+        n2 leads consul
     - run: can input.yaml kill m1
       exit: 1
-      stdout: |
-        no: m1 can't be killed. lagging would lose writes.
-
-          Service  Quorum         Then      Data
-          lagging  2 up, needs 2  no spare  LOST WRITES
-
-          why:      it went on without the replicas that had its latest writes
-          first:    set 'ack: majority' for lagging
-          instead:  n2, n3, n4 or n5 can be killed
-          assumes:  m1 leads lagging, because it is listed first
+      facts: |
+        verdict: no
+        instead=/n2,/n3,/n4,/n5,/g1,/g2,/g3,/e1,/e2,/e3 settled=true answer=no
+        stops: service=lagging name=lagging harm=recent-writes
+        first: do=edit
+        advice: kind=change
+          edits: do=set service=lagging key=ack value=majority
+        if_leader: service=lagging name=lagging domain=/m1 harm=recent-writes
+      mentions: |
+        lagging 2 2 | lagging | n2 n3 n4 n5
     - run: can input.yaml kill m2
       exit: 0
-      stdout: |
-        yes: m2 can be killed. lagging would have no spare.
-
-          Service  Quorum         Then
-          lagging  2 up, needs 2  no spare
-
-          risk:     if m2 leads lagging, writes may be lost
-          keep up:  m1 and m3
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/m1 stops=1 loses=0} keep_up=/m1,/m3 settled=true answer=yes
+        if_leader: service=lagging name=lagging domain=/m2 harm=recent-writes
+      mentions: |
+        lagging 2 2 | m2 lagging | m1 m3
     # the export names the leader, until a step replaces it
     - run: can peers.txt drain n1 --assume consul-unlisted
       exit: 0
-      stdout: |
-        yes: n1 can be drained. consul would have no spare.
-
-          Service  Quorum         Then
-          consul   2 up, needs 2  no spare
-
-          keep up:  n2 and n3
-          assumes:  it doesn't matter that no output has the states of n1 and n3 (--assume consul-unlisted)
-      stderr: |
-        peers.txt:1:1: warning[FL099] machines of Consul that were down can count as up; this shows their states: consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json
-          |
-        1 | Node  ID                                    Address        State     Voter  RaftProtocol
-          | ^
-        peers.txt:2:1: warning[FL099] no output has the states of n1 and n3
-          |
-        2 | n1    11111111-1111-1111-1111-111111111111  10.0.0.1:8300  follower  true   3
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: add the output of: consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json
+      facts: |
+        verdict: yes
+        printed: warning[FL099]*2
+        can=true no_spare=1 next={domain=/n2 stops=1 loses=0} keep_up=/n2,/n3 settled=true unasked=/n1,/n2,/n3 answer=yes
+        doubts: id=consul-unlisted reading=state
+            run="consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json"
+            assumed=true
+      mentions: |
+        consul | n1 n3 | consul | consul 2 2 | n2 n3
+      says: |
+        machines of Consul that were down can count as up; this shows their states: consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json
+        no output has the states of n1 and n3
+        it doesn't matter that no output has the states of n1 and n3 (--assume consul-unlisted)
     - run: can peers.txt drain n2 --assume consul-unlisted
       exit: 1
-      stdout: |
-        no: n2 can't be drained. consul would pause.
-
-          Service  Quorum         Then
-          consul   2 up, needs 2  pauses 10 s
-
-          first:    hand over consul: consul operator raft transfer-leader
-          instead:  n1 or n3 can be drained
-                    if the pause is acceptable, add: --pause 10s
-          assumes:  it doesn't matter that no output has the states of n1 and n3 (--assume consul-unlisted)
-      stderr: |
-        peers.txt:1:1: warning[FL099] machines of Consul that were down can count as up; this shows their states: consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json
-          |
-        1 | Node  ID                                    Address        State     Voter  RaftProtocol
-          | ^
-        peers.txt:2:1: warning[FL099] no output has the states of n1 and n3
-          |
-        2 | n1    11111111-1111-1111-1111-111111111111  10.0.0.1:8300  follower  true   3
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: add the output of: consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json
+      facts: |
+        verdict: no
+        printed: warning[FL099]*2
+        instead=/n1,/n3 settled=true unasked=/n1,/n2,/n3 answer=no
+        stops: service=consul name=consul harm=pause pause_s=10
+        first: do=hand-over service=consul name=consul shards=1 command="consul operator raft transfer-leader"
+        advice: kind=accept options=--pause,10s
+        doubts: id=consul-unlisted reading=state
+            run="consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json"
+            assumed=true
+      mentions: |
+        consul | n1 n3 | consul | consul 2 2 10s | consul consul | n1 n3 | 10s
     - run: can peers.txt drain n3 --after "drain n2 then heal" --assume consul-unlisted
       exit: 0
-      stdout: |
-        yes: n3 can be drained. consul would have no spare.
-
-          Service  Quorum         Then
-          consul   2 up, needs 2  no spare
-
-          risk:     if n3 leads consul, writes pause for 10 s
-          first:    if n3 leads consul, hand over: consul operator raft transfer-leader
-          keep up:  n1 and n2
-          assumes:  it doesn't matter that no output has the states of n1 and n3 (--assume consul-unlisted)
-      stderr: |
-        peers.txt:1:1: warning[FL099] machines of Consul that were down can count as up; this shows their states: consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json
-          |
-        1 | Node  ID                                    Address        State     Voter  RaftProtocol
-          | ^
-        peers.txt:2:1: warning[FL099] no output has the states of n1 and n3
-          |
-        2 | n1    11111111-1111-1111-1111-111111111111  10.0.0.1:8300  follower  true   3
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: add the output of: consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json
+      facts: |
+        verdict: yes
+        printed: warning[FL099]*2
+        can=true no_spare=1 next={domain=/n1 stops=1 loses=0} keep_up=/n1,/n2 settled=true unasked=/n1,/n2,/n3 answer=yes
+        if_leader: service=consul name=consul domain=/n3 harm=pause
+        doubts: id=consul-unlisted reading=state
+            run="consul members; for Nomad, nomad server members; for Vault, vault operator raft autopilot state -format=json"
+            assumed=true
+      mentions: |
+        consul | n1 n3 | consul | consul 2 2 | n3 consul 10s | n3 consul consul | n1 n2
     # whatif explains a quorum that is no majority of all members
     - run: whatif input.yaml kill n2 n3 e2 e3 g1
       exit: 0
-      stdout: |
+      facts: |
+        killed=/n2,/n3,/g1,/e2,/e3 leaders={votes=0}
+        services: name=consul status=degraded
+        services: name=galera,etcd status=at-risk
+        services: name=lagging status=ok
+        groups: service=consul name=consul replicas=5 live=3 leader=/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=galera name=galera replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=5
+        groups: service=etcd name=etcd replicas=5 live=3 leader=/e1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=lagging name=lagging replicas=3 live=3 leader=/m1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=galera run="mariadb -Ne \"SHOW GLOBAL VARIABLES LIKE 'wsrep_provider_options'\"" setting=evs.suspect_timeout
+            allowed=PT5S
+      mentions: |
+        n2 n3 e2 2 2 4 | galera 2 2 | etcd 3 3 | consul 3 2 | lagging 3 2 | consul | galera 5s
+      says: |
         at risk: if n2, n3, e2 and 2 more fail, 2 of 4 services have no spare.
-
-          Service  Quorum         Now       Data
-          galera   2 up, needs 2  no spare  safe
-          etcd     3 up, needs 3  no spare  safe
-          consul   3 up, needs 2  degraded  safe
-          lagging  3 up, needs 2  running   safe
-
-          why:      consul  it needs fewer votes now, because it has removed the missing voters
-          pauses:   galera  5 s
-          assumes:  for galera, a silent member is removed after 5 s
-                    check that evs.suspect_timeout is 'PT5S':
-                      mariadb -Ne "SHOW GLOBAL VARIABLES LIKE 'wsrep_provider_options'"
+        for galera, a silent member is removed after 5 s
 
 - name: can-hand-over
   why: leaders that another replica can replace before they are stopped
@@ -921,68 +868,67 @@
   steps:
     - run: can input.yaml drain r2
       exit: 1
-      stdout: |
-        no: r2 can't be drained. cache would pause.
-
-          Service  Quorum         Then
-          cache-1  primary + 1    pauses 32 s
-          etcd     2 up, needs 2  no spare
-
-          first:    hand over cache-1: SENTINEL FAILOVER mymaster
-          instead:  y or z can be drained
-                    if the pause is acceptable, add: --pause 35s
-          assumes:  Raft for etcd, since no 'system' is set
+      facts: |
+        verdict: no
+        instead=/y,/z settled=true answer=no
+        stops: service=cache name=cache-1 harm=pause pause_s=32
+        first: do=hand-over service=cache name=cache-1 shards=1 command="SENTINEL FAILOVER mymaster"
+        advice: kind=accept options=--pause,35s
+        doubts: id=redis-sentinel-sentinels service=cache reading=service run="redis-cli -p 26379 SENTINEL SENTINELS NAME"
+      mentions: |
+        cache-1 1 32s | etcd 2 2 | cache-1 | y z | 35s
+      says: |
+        hand over cache-1: SENTINEL FAILOVER mymaster
     - run: can input.yaml drain r2 --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "can": false, "stops": [
-          {"service": "cache", "name": "cache-1", "harm": "pause", "pause_s": 32, "why": "detect 30 s + promote 2 s"}], "first": [
-          {"do": "hand-over", "service": "cache", "name": "cache-1", "shards": 1, "command": "SENTINEL FAILOVER mymaster"}], "advice": [
-          {"kind": "accept", "options": ["--pause", "35s"]}], "instead": ["/y", "/z"], "settled": true, "behind": [], "removed_voters": [], "if_leader": [], "answer": "no", "doubts": [
-          {"id": "redis-sentinel-sentinels", "service": "cache", "text": "cache needs a majority of sentinels, which the file lacks", "reading": "service", "run": "redis-cli -p 26379 SENTINEL SENTINELS NAME", "fix": "add them with the system redis-sentinels, and needs: {sentinels: freeze}", "decides": false}], "headline": "r2 can't be drained. cache would pause.", "columns": ["Service", "Quorum", "Then"], "rows": [["cache-1", "primary + 1", "pauses 32 s"], ["etcd", "2 up, needs 2", "no spare"]], "lines": [
-          {"label": "first", "text": "hand over cache-1", "command": "SENTINEL FAILOVER mymaster"},
-          {"label": "instead", "text": "y or z can be drained"},
-          {"label": "instead", "text": "if the pause is acceptable, add", "command": "--pause 35s"},
-          {"label": "assumes", "text": "Raft for etcd, since no 'system' is set"}]}
+      facts: |
+        instead=/y,/z settled=true answer=no
+        stops: service=cache name=cache-1 harm=pause pause_s=32
+        first: do=hand-over service=cache name=cache-1 shards=1 command="SENTINEL FAILOVER mymaster"
+        advice: kind=accept options=--pause,35s
+        doubts: id=redis-sentinel-sentinels service=cache reading=service run="redis-cli -p 26379 SENTINEL SENTINELS NAME"
     - run: can input.yaml kill r1
       exit: 1
-      stdout: |
-        no: r1 can't be killed. db would stop, cache would lose writes.
-
-          Service  Quorum         Then         Data
-          db       primary down   STALE READS  may lose 1 s
-          cache-0  primary + 1    pauses 32 s  LOST 1 s
-          etcd     2 up, needs 2  no spare     safe
-
-          why:      cache-0  the replica on r3 was behind when it took over
-          first:    hand over cache-0: SENTINEL FAILOVER mymaster
-                    hand over db: pg_ctl promote
-          instead:  y or z can be killed
-          assumes:  Raft for etcd, since no 'system' is set
+      facts: |
+        verdict: no
+        instead=/y,/z settled=true answer=no
+        stops: service=cache name=cache-0 harm=recent-writes
+        stops: service=db name=db harm=recent-writes
+        first: do=hand-over service=cache name=cache-0 shards=1 command="SENTINEL FAILOVER mymaster"
+        first: do=hand-over service=db name=db shards=1 command="pg_ctl promote"
+        doubts: id=redis-sentinel-sentinels service=cache reading=service run="redis-cli -p 26379 SENTINEL SENTINELS NAME"
+      mentions: |
+        db 1s | cache-0 1 32s 1s | etcd 2 2 | cache-0 r3 | cache-0 | db | y z
+      says: |
+        hand over db: pg_ctl promote
     - run: can input.yaml drain x
       exit: 1
-      stdout: |
-        no: x can't be drained. 2 services would stop.
-
-          Service          Quorum         Then
-          etcd             1 up, needs 2  DOWN
-          db               primary down   STALE READS
-          cache, 2 shards  primary + 1    pauses 32 s
-
-          first:    hand over db: pg_ctl promote
-                    hand over 2 shards of cache: SENTINEL FAILOVER mymaster
-                    move etcd from r2 to r4
-          instead:  y or z can be drained
-          assumes:  Raft for etcd, since no 'system' is set
-                    set 'system' to what it runs, or to stateless for an app
+      facts: |
+        verdict: no
+        instead=/y,/z settled=true answer=no
+        stops: service=db name=db harm=writes
+        stops: service=etcd name=etcd harm=writes
+        stops: service=cache name=cache-0,cache-1 harm=pause pause_s=32
+        first: do=hand-over service=db name=db shards=1 command="pg_ctl promote"
+        first: do=hand-over service=cache name=cache-0 shards=2 command="SENTINEL FAILOVER mymaster"
+        first: do=move service=etcd name=etcd from=/x/r2 to=/z/r4
+        advice: kind=change
+          edits: do=move service=etcd shard=etcd from=/x/r2 to=/z/r4 role=voter
+        assumes: service=etcd
+        doubts: id=redis-sentinel-sentinels service=cache reading=service run="redis-cli -p 26379 SENTINEL SENTINELS NAME"
+      mentions: |
+        etcd 1 2 | db | cache 2 1 32s | db | 2 cache | etcd r2 r4 | y z
+      says: |
+        hand over 2 shards of cache: SENTINEL FAILOVER mymaster
     - run: can ../../../topologies/consul-three-datacenters.yaml drain dc-nyc
       exit: 1
-      stdout: |
-        no: dc-nyc can't be drained. 2 services would stop.
-
-          Service               Quorum         Then
-          catalogue, shard nyc  0 up, needs 2  DOWN
-          federation            0 up, needs 2  STALE READS
+      facts: |
+        verdict: no
+        settled=true answer=no
+        stops: service=catalogue name=nyc harm=writes
+        stops: service=federation name=federation harm=writes
+      mentions: |
+        catalogue nyc 0 2 | federation 0 2
 
 - name: can-headroom-levels
   why: the second failure is at each level that the step names, in any order
@@ -997,24 +943,22 @@
   steps:
     - run: can input.yaml drain x r4 --headroom 1
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        instead=/r1/n1,/r1/n2,/r2/n3,/r3/n4 part=/r5/x settled=true answer=no
+        stops: service=db name=db harm=headroom
+      mentions: |
+        db 4 3 | db 1 | x
+      says: |
         no: x and r4 can't be drained together. Too little headroom would be left.
-
-          Service  Quorum         Then
-          db       4 up, needs 3  degraded
-
-          why:      db would not survive 1 more failure
-          instead:  x alone can be drained
     - run: can input.yaml drain r4 x --headroom 1
       exit: 1
-      stdout: |
-        no: r4 and x can't be drained together. Too little headroom would be left.
-
-          Service  Quorum         Then
-          db       4 up, needs 3  degraded
-
-          why:      db would not survive 1 more failure
-          instead:  x alone can be drained
+      facts: |
+        verdict: no
+        part=/r5/x settled=true answer=no
+        stops: service=db name=db harm=headroom
+      mentions: |
+        db 4 3 | db 1 | x
 
 - name: can-last-copy
   why: what is left of the data if another machine fails meanwhile
@@ -1032,54 +976,45 @@
   steps:
     - run: can input.yaml drain db2
       exit: 0
-      stdout: |
-        yes: db2 can be drained. shop keeps running.
-
-          Service  Quorum        Then
-          shop     primary only  degraded
-
-          risk:     if db1 fails meanwhile, only a backup of shop is left
-          keep up:  db1
-          assumes:  Raft for cache, since no 'system' is set
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/db1 stops=2 loses=0} data_risk={domain=/db1 data=backup shards=1} keep_up=/db1 settled=true
+            answer=yes
+      mentions: |
+        shop | db1 shop | db1
+      says: |
+        if db1 fails meanwhile, only a backup of shop is left
+        Raft for cache, since no 'system' is set
     - run: can input.yaml drain db2 --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "can": true, "stops": [], "first": [], "instead": [], "no_spare": 1, "next": {"domain": "/db1", "stops": 2, "loses": 0}, "data_risk": {"domain": "/db1", "data": "backup", "shards": 1}, "keep_up": ["/db1"], "settled": true, "behind": [], "removed_voters": [], "if_leader": [], "answer": "yes", "doubts": [], "headline": "db2 can be drained. shop keeps running.", "columns": ["Service", "Quorum", "Then"], "rows": [["shop", "primary only", "degraded"]], "lines": [
-          {"label": "risk", "text": "if db1 fails meanwhile, only a backup of shop is left"},
-          {"label": "keep up", "text": "db1"},
-          {"label": "assumes", "text": "Raft for cache, since no 'system' is set"}]}
+      facts: |
+        can=true no_spare=1 next={domain=/db1 stops=2 loses=0} data_risk={domain=/db1 data=backup shards=1} keep_up=/db1 settled=true
+            answer=yes
     - run: can input.yaml drain db3
       exit: 0
-      stdout: |
-        yes: db3 can be drained. cache keeps running.
-
-          Service  Quorum        Then
-          cache    primary only  degraded
-
-          risk:     if db1 fails meanwhile, the data of cache is offline
-          keep up:  db1
-          assumes:  Raft for cache, since no 'system' is set
+      facts: |
+        verdict: yes
+        can=true no_spare=1 next={domain=/db1 stops=2 loses=0} data_risk={domain=/db1 data=lost shards=1} keep_up=/db1 settled=true
+            answer=yes
+      mentions: |
+        cache | db1 cache | db1
     - run: can input.yaml drain db2 and drain db3
       exit: 0
-      stdout: |
-        yes: db2 and db3 can be drained together. 2 services keep running.
-
-          Service  Quorum        Then
-          shop     primary only  degraded
-          cache    primary only  degraded
-
-          risk:     if db1 fails meanwhile, the data of cache is offline
-          keep up:  db1
-          assumes:  Raft for cache, since no 'system' is set
+      facts: |
+        verdict: yes
+        can=true no_spare=2 next={domain=/db1 stops=2 loses=0} data_risk={domain=/db1 data=lost shards=1} keep_up=/db1 settled=true
+            answer=yes
+      mentions: |
+        shop | cache | db1 cache | db1
     - run: can input.yaml drain disk
       exit: 0
-      stdout: |
+      facts: |
+        verdict: yes
+        can=true no_spare=0 next={domain=/db1 stops=2 loses=0} settled=true answer=yes
+      mentions: |
+        shop 1
+      says: |
         yes: disk can be drained. shop keeps running.
-
-          Service  Quorum       Then
-          shop     primary + 1  degraded
-
-          assumes:  Raft for cache, since no 'system' is set
 
 - name: can-next-loss
   why: the loss of all data of one shard is worse than that of recent writes of two
@@ -1094,13 +1029,12 @@
         solo: {system: etcd, replicas: [n6]}
   run: can input.yaml drain n1
   exit: 0
-  stdout: |
-    yes: n1 can be drained. kv would have no spare.
-
-      Service  Quorum         Then
-      kv       2 up, needs 2  no spare
-
-      keep up:  n3 and n5
+  facts: |
+    verdict: yes
+    can=true no_spare=1 next={domain=/az-3/n6 stops=1 loses=1} keep_up=/az-2/n3,/az-3/n5 settled=true answer=yes
+    doubts: id=postgres-patroni-etcd service=db reading=service run="etcdctl member list -w json"
+  mentions: |
+    kv 2 2 | n3 n5
 
 - name: can-with-needs
   why: the next failure is found also if a service needs another
@@ -1114,13 +1048,11 @@
         app: {system: load-balancer, needs: [kv], replicas: [n4, n5]}
   run: can input.yaml drain n1
   exit: 0
-  stdout: |
-    yes: n1 can be drained. kv would have no spare.
-
-      Service  Quorum         Then
-      kv       2 up, needs 2  no spare
-
-      keep up:  n2 and n3
+  facts: |
+    verdict: yes
+    can=true no_spare=1 next={domain=/n2 stops=2 loses=0} keep_up=/n2,/n3 settled=true answer=yes
+  mentions: |
+    kv 2 2 | n2 n3
 
 - name: from-without-values
   fixture: from-without-values
@@ -1128,43 +1060,28 @@
     # the default of min_insync is not the value of the cluster
     - run: can kafka.yaml drain broker-1
       exit: 1
-      stdout: |
-        no: can't tell whether broker-1 can be drained.
-
-          Service          Quorum              Then      In doubt
-          o, 3 partitions  1 in sync, needs 1  no spare  (1)(2)
-
-          already down:  broker-3
-          unknown:       (1)  'min_insync' is 1 by default, but 2 in the export
-                         (2)  o needs a majority of controllers, which the exports don't show
-          risk:          (1)  if min_insync is 2, o would stop
-                         (2)  if they run on the same machines, they could lose their quorum
-          find out:      (1)  set 'min_insync' in the file
-                              or, if you know better, add: --assume kafka-min_insync
-                         (2)  run:
-                                kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                              or, if you know better, add: --assume kafka-controllers
-      stderr: |
-        kafka.yaml:5:3: warning[FL096] 'min_insync' is 1 by default, but 2 in the export
-          |
-        5 |   o: {system: kafka, groups: {from: {file: topics.txt}}}
-          |   ^
-          --> topics.txt:1:8
-          |
-        1 | Topic: o    TopicId: abc    PartitionCount: 3   ReplicationFactor: 3    Configs: min.insync.replicas=2
-          |        - set here
+      facts: |
+        verdict: no
+        printed: warning[FL096]
+        now={down=/c/broker-3 writes=0 reads=0 data=0} answer=unknown
+        doubts: id=kafka-min_insync service=o reading=value decides=true
+        doubts: id=kafka-controllers service=o reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        doubts: id=state-broker-3 reading=state run="kafka-broker-api-versions.sh --bootstrap-server HOST:9092"
+      mentions: |
+        min_insync 1 2 | 1 8 | o 3 1 1 1 2 | broker-3 | 1 min_insync 1 2 | 2 o | 1 min_insync 2 o | 2 | 1 min_insync | 2 | 9092
+      says: |
+        if min_insync is 2, o would stop
     # replicas without a role have the usual one of the system
     - run: can table.yaml drain a
       exit: 1
-      stdout: |
-        no: a can't be drained. s would stop.
-
-          Service  Quorum        Then
-          s        primary down  STALE READS
-
-          first:    hand over g:
-                      stop writes, promote a standby, and let the old primary follow it
-          instead:  b can be drained
+      facts: |
+        verdict: no
+        instead=/b settled=true answer=no
+        stops: service=s name=g harm=writes
+        first: do=hand-over service=s name=g shards=1 command="stop writes, promote a standby, and let the old primary follow it"
+      mentions: |
+        s | g | b
 
 - name: standby-without-system
   why: a standby without a system takes over by itself, and the answer says so
@@ -1178,62 +1095,46 @@
   steps:
     - run: check input.yaml
       exit: 0
-      stdout: |
-        input.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [node]' to each service that must outlive the failure of one node
-
-          If one fails    node
-          db            ? loses writes, pauses 1 s
-
-          unknown:  db has standbys, but no 'system' that says who promotes them
-          assumes:  for db, standbys take over automatically, since 'system' is not set
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=input.yaml
+          services: name=db groups=1 tolerance={writes={node=1} reads={node=1} data={node=0}}
+      mentions: |
+        db 1s | db system
+      says: |
+        db has standbys, but no 'system' that says who promotes them
+        for db, standbys take over automatically, since 'system' is not set
     - run: whatif --verbose input.yaml kill n1
       exit: 0
-      stdout: |
-        data loss: if n1 fails, db loses writes.
-
-          Service  Quorum        Now       Data         RPO        RTO  In doubt
-          db       primary only  no spare  LOST WRITES  unbounded  1 s  yes
-
-          why:       1 of 2 replicas is up
-                     losing one more can cause an outage
-                     the only remaining copy was lagging by an unknown amount
-                     the service has resumed, so the missing writes are permanently lost
-                     a standby was promoted
-          unknown:   db has standbys, but no 'system' that says who promotes them
-          risk:      if failover is manual, the result is worse
-          find out:  if a person promotes them, set primary-standby; otherwise, set 'failover: auto'
-                     or, if you know better, add: --assume standbys
-          pauses:    1 s
-                     detect 1 s
-          assumes:   Raft for db, since no 'system' is set
+      facts: |
+        killed=/n1
+        services: name=db status=at-risk
+        leaders: votes=0
+          to: domain=/n2 shards=1
+        groups: service=db name=db replicas=2 live=1 leader=/n2 status=at-risk writes=yes reads=yes data=stale rpo_s=null rto_s=1
+        assumes: service=db
+        doubts: id=standbys service=db reading=value decides=true
+      mentions: |
+        n1 db | db 1s | 1 2 | db system | 1s | 1s
+      says: |
+        if failover is manual, the result is worse
+        if a person promotes them, set primary-standby; otherwise, set 'failover: auto'
+        or, if you know better, add: --assume standbys
     - run: can input.yaml drain n1
       exit: 1
-      stdout: |
-        no: can't tell whether n1 can be drained.
-
-          Service  Quorum        Then      In doubt
-          db       primary only  no spare  yes
-
-          unknown:   db has standbys, but no 'system' that says who promotes them
-          risk:      if failover is manual, db would stop
-          find out:  if a person promotes them, set primary-standby; otherwise, set 'failover: auto'
-                     or, if you know better, add: --assume standbys
-          instead:   n2 or n3 can be drained
-          assumes:   Raft for db, since no 'system' is set
+      facts: |
+        verdict: no
+        instead=/n2,/n3 settled=true answer=unknown
+        doubts: id=standbys service=db reading=value decides=true
+      mentions: |
+        db | db system | db | n2 n3
+      says: |
+        if failover is manual, db would stop
     - run: can input.yaml drain n1 --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "can": false, "incomplete": "db has standbys, but no 'system' that says who promotes them", "stops": [], "first": [], "instead": ["/n2", "/n3"], "settled": true, "behind": [], "removed_voters": [], "if_leader": [], "answer": "unknown", "doubts": [
-          {"id": "standbys", "service": "db", "text": "db has standbys, but no 'system' that says who promotes them", "reading": "value", "fix": "if a person promotes them, set primary-standby; otherwise, set 'failover: auto'", "decides": true}], "headline": "can't tell whether n1 can be drained.", "columns": ["Service", "Quorum", "Then", "In doubt"], "rows": [["db", "primary only", "no spare", "yes"]], "lines": [
-          {"label": "unknown", "text": "db has standbys, but no 'system' that says who promotes them"},
-          {"label": "risk", "text": "if failover is manual, db would stop"},
-          {"label": "find out", "text": "if a person promotes them, set primary-standby; otherwise, set 'failover: auto'"},
-          {"label": "find out", "text": "or, if you know better, add", "command": "--assume standbys"},
-          {"label": "instead", "text": "n2 or n3 can be drained"},
-          {"label": "assumes", "text": "Raft for db, since no 'system' is set"}]}
+      facts: |
+        instead=/n2,/n3 settled=true answer=unknown
+        doubts: id=standbys service=db reading=value decides=true
 
 - name: outage-hidden-zookeeper
   why: Two of three servers are gone, so ZooKeeper stops. The answer names only a possible loss of writes.
@@ -1282,7 +1183,7 @@
       etcd: {system: etcd, replicas: [n1, n2, n3]}
   run: can FILE drain dc1
   exit: 1
-  text: ['etcd +1 up, needs 2 +DOWN\n +└ web .*WAITS FOR etcd']
+  text: ['etcd +1\b.*\b2\b +DOWN\n +└ web .*WAITS FOR etcd']
 
 - name: can-outage-before-lost-writes
   why: One service stops, and another one only risks recent writes.
@@ -1320,7 +1221,7 @@
       consul: {system: consul, replicas: [n1, n2, n3]}
   run: can FILE drain n1 n2
   exit: 1
-  text: ['1 up, needs 2']
+  text: [' +1\b.*\b2\b']
   not_text: [hand over]
 
 - name: can-names-the-option-for-a-pause

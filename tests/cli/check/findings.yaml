@@ -2,73 +2,68 @@
   steps:
     - run: check ../../../topologies/raft-three-azs.yaml --after "kill us-east-1a"
       exit: 1
-      stdout: |
-        ../../../topologies/raft-three-azs.yaml: checked after 'kill us-east-1a'
-
-        ../../../topologies/raft-three-azs.yaml:25:15: error[FL201] 'kv-0' stops if us-east-1b fails
-        ../../../topologies/raft-three-azs.yaml:25:19: error[FL201] 'kv-0' stops if b-1 fails
-           |
-        25 |     survive: [az, node]
-           |               ^~
-           = for: 6 shards: kv-0, kv-1, kv-2, kv-3, kv-4 and 1 more
-           = why: it has 1 of 3 replicas left, and needs 2 to write
-           = fix: bring back az us-east-1a
-
-        ../../../topologies/raft-three-azs.yaml:38:15: error[FL201] 'meta' stops if us-east-1b fails
-        ../../../topologies/raft-three-azs.yaml:38:19: error[FL201] 'meta' stops if b-1 fails
-           |
-        38 |     survive: [az, 2 node]
-           |               ^~
-           = why: it has 1 of 5 replicas left, and needs 3 to write
-                  it has 2 of 5 replicas left, and needs 3 to write
-           = fix: bring back az us-east-1a
-
-          If one fails    node    az    region
-          kv            ✕ DOWN  ✕ DOWN  DOWN, data offline
-          meta            DOWN  ✕ DOWN  DOWN, data offline
-
-          missed:  meta  survive 2 node: stops with b-1
-
-        failed: 4 of 7 requirements are missed
+      facts: |
+        verdict: failed
+        printed: error[FL201]*4
+        files: file=../../../topologies/raft-three-azs.yaml after="kill us-east-1a"
+          diagnostics: code=FL201 severity=error line=25 column=15 service=kv group=kv-0,kv-1,kv-3,kv-4 domains=/us-east-1/us-east-1b
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=25 column=15 service=kv group=kv-2,kv-5 domains=/us-east-1/us-east-1c
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-0,kv-1 domains=/us-east-1/us-east-1b/b-1
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-2 domains=/us-east-1/us-east-1c/c-3
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-3 domains=/us-east-1/us-east-1b/b-3
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-4 domains=/us-east-1/us-east-1b/b-2
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-5 domains=/us-east-1/us-east-1c/c-1
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=38 column=15 service=meta group=meta domains=/us-east-1/us-east-1b
+            advice: kind=change actions="heal us-east-1a"
+          diagnostics: code=FL201 severity=error line=38 column=19 service=meta group=meta domains=/us-east-1/us-east-1b/b-1
+            advice: kind=change actions="heal us-east-1a"
+          services: name=kv groups=6 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+          services: name=meta groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=2}}
+      mentions: |
+        us-east-1a | kv-0 us-east-1b | kv-0 b-1 | 6 kv-0 kv-1 kv-2 kv-3 kv-4 1 | 1 3 2 | us-east-1a | meta us-east-1b | meta b-1 | 1 5 3
+        2 5 3 | us-east-1a | kv | meta | meta 2 b-1
+      says: |
+        bring back az us-east-1a
     - run: check ../../../topologies/raft-three-azs.yaml --after "drain us-east-1a then kill b-1" --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "../../../topologies/raft-three-azs.yaml", "after": "drain us-east-1a then kill b-1", "diagnostics": [
-            {"code": "FL203", "severity": "error", "line": 21, "column": 3, "service": "kv", "group": "kv-0", "message": "'kv-0' accepts no writes already", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL203", "severity": "error", "line": 21, "column": 3, "service": "kv", "group": "kv-1", "message": "'kv-1' accepts no writes already", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 15, "service": "kv", "group": "kv-2", "domains": ["/us-east-1/us-east-1c"], "message": "'kv-2' stops if us-east-1c fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 15, "service": "kv", "group": "kv-3", "domains": ["/us-east-1/us-east-1b"], "message": "'kv-3' stops if us-east-1b fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 15, "service": "kv", "group": "kv-4", "domains": ["/us-east-1/us-east-1b"], "message": "'kv-4' stops if us-east-1b fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 15, "service": "kv", "group": "kv-5", "domains": ["/us-east-1/us-east-1c"], "message": "'kv-5' stops if us-east-1c fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL202", "severity": "error", "line": 25, "column": 15, "service": "kv", "group": "kv-0", "domains": ["/us-east-1/us-east-1c"], "message": "'kv-0' loses recent writes if us-east-1c fails", "details": ["writes are acknowledged there, and the other copies can lag by an unknown time"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL202", "severity": "error", "line": 25, "column": 15, "service": "kv", "group": "kv-1", "domains": ["/us-east-1/us-east-1c"], "message": "'kv-1' loses recent writes if us-east-1c fails", "details": ["writes are acknowledged there, and the other copies can lag by an unknown time"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 19, "service": "kv", "group": "kv-2", "domains": ["/us-east-1/us-east-1c/c-3"], "message": "'kv-2' stops if c-3 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 19, "service": "kv", "group": "kv-3", "domains": ["/us-east-1/us-east-1b/b-3"], "message": "'kv-3' stops if b-3 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 19, "service": "kv", "group": "kv-4", "domains": ["/us-east-1/us-east-1b/b-2"], "message": "'kv-4' stops if b-2 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL201", "severity": "error", "line": 25, "column": 19, "service": "kv", "group": "kv-5", "domains": ["/us-east-1/us-east-1c/c-1"], "message": "'kv-5' stops if c-1 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL202", "severity": "error", "line": 25, "column": 19, "service": "kv", "group": "kv-0", "domains": ["/us-east-1/us-east-1c/c-1"], "message": "'kv-0' loses recent writes if c-1 fails", "details": ["writes are acknowledged there, and the other copies can lag by an unknown time"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL202", "severity": "error", "line": 25, "column": 19, "service": "kv", "group": "kv-1", "domains": ["/us-east-1/us-east-1c/c-2"], "message": "'kv-1' loses recent writes if c-2 fails", "details": ["writes are acknowledged there, and the other copies can lag by an unknown time"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL203", "severity": "error", "line": 34, "column": 3, "service": "meta", "group": "meta", "message": "'meta' accepts no writes already", "details": ["it has 2 of 5 replicas left, and needs 3 to write"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]},
-            {"code": "FL202", "severity": "error", "line": 38, "column": 19, "service": "meta", "group": "meta", "domains": ["/us-east-1/us-east-1b/b-2", "/us-east-1/us-east-1c/c-1"], "message": "'meta' loses recent writes if b-2 and c-1 fail", "details": ["writes are acknowledged there, and the other copies can lag by an unknown time"], "hint": "bring back az us-east-1a and node b-1", "advice": [
-              {"kind": "change", "actions": "heal us-east-1a b-1"}]}], "services": [
-            {"name": "kv", "groups": 6, "tolerance": {"writes": {"region": -1, "az": -1, "node": -1}, "reads": {"region": -1, "az": -1, "node": -1}, "data": {"region": 0, "az": 0, "node": 0}}},
-            {"name": "meta", "groups": 1, "tolerance": {"writes": {"region": -1, "az": -1, "node": -1}, "reads": {"region": -1, "az": -1, "node": -1}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 16, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=../../../topologies/raft-three-azs.yaml after="drain us-east-1a then kill b-1"
+          diagnostics: code=FL203 severity=error line=21 column=3 service=kv group=kv-0,kv-1
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL201 severity=error line=25 column=15 service=kv group=kv-2,kv-5 domains=/us-east-1/us-east-1c
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL201 severity=error line=25 column=15 service=kv group=kv-3,kv-4 domains=/us-east-1/us-east-1b
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL202 severity=error line=25 column=15 service=kv group=kv-0,kv-1 domains=/us-east-1/us-east-1c
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-2 domains=/us-east-1/us-east-1c/c-3
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-3 domains=/us-east-1/us-east-1b/b-3
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-4 domains=/us-east-1/us-east-1b/b-2
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL201 severity=error line=25 column=19 service=kv group=kv-5 domains=/us-east-1/us-east-1c/c-1
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL202 severity=error line=25 column=19 service=kv group=kv-0 domains=/us-east-1/us-east-1c/c-1
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL202 severity=error line=25 column=19 service=kv group=kv-1 domains=/us-east-1/us-east-1c/c-2
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL203 severity=error line=34 column=3 service=meta group=meta
+            advice: kind=change actions="heal us-east-1a b-1"
+          diagnostics: code=FL202 severity=error line=38 column=19 service=meta group=meta
+              domains=/us-east-1/us-east-1b/b-2,/us-east-1/us-east-1c/c-1
+            advice: kind=change actions="heal us-east-1a b-1"
+          services: name=kv groups=6
+              tolerance={writes={region=-1 az=-1 node=-1} reads={region=-1 az=-1 node=-1} data={region=0 az=0 node=0}}
+          services: name=meta groups=1
+              tolerance={writes={region=-1 az=-1 node=-1} reads={region=-1 az=-1 node=-1} data={region=0 az=1 node=1}}
     - run: check ../../../topologies/raft-three-azs.yaml ../../../topologies/raft-two-azs.yaml --after "kill nowhere"
       exit: 2
       stderr: |
@@ -81,57 +76,111 @@
         try 'faultline check --help'
     - run: worst ../../../topologies/raft-three-azs.yaml --level az --size 2 --after "kill us-east-1a"
       exit: 0
-      stdout: |
-        worst: if us-east-1b and us-east-1c fail, all 7 shards stop and have data at risk.
-
-          Level  Failure                    Stops                    Data at risk
-          az     us-east-1b and us-east-1c  7 shards of kv and meta  7 shards of kv and meta
-
-          more:  'faultline whatif' shows the causes of each, and how to recover
+      facts: |
+        level=az size=2 proven=true
+        worst:
+          writes: domains=/us-east-1/us-east-1b,/us-east-1/us-east-1c groups=7
+          reads: domains=/us-east-1/us-east-1b,/us-east-1/us-east-1c groups=7
+          data: domains=/us-east-1/us-east-1b,/us-east-1/us-east-1c groups=7
+      mentions: |
+        us-east-1b us-east-1c 7 | us-east-1b us-east-1c 7 7
+      says: |
+        7 shards of kv and meta
     - run: cuts ../../../topologies/raft-three-azs.yaml --max 1 --after "kill us-east-1a"
       exit: 0
-      stdout: |
+      facts: |
+        target=writes max=1
+        groups: service=kv name=kv-0
+          counts: levels=region cuts=1
+          counts: levels=az cuts=2
+          counts: levels=node cuts=2
+          cuts: domains=/us-east-1
+          cuts: domains=/us-east-1/us-east-1b
+          cuts: domains=/us-east-1/us-east-1c
+          cuts: domains=/us-east-1/us-east-1b/b-1
+          cuts: domains=/us-east-1/us-east-1c/c-1
+        groups: service=kv name=kv-1
+          counts: levels=region cuts=1
+          counts: levels=az cuts=2
+          counts: levels=node cuts=2
+          cuts: domains=/us-east-1
+          cuts: domains=/us-east-1/us-east-1b
+          cuts: domains=/us-east-1/us-east-1c
+          cuts: domains=/us-east-1/us-east-1b/b-1
+          cuts: domains=/us-east-1/us-east-1c/c-2
+        groups: service=kv name=kv-2
+          counts: levels=region cuts=1
+          counts: levels=az cuts=2
+          counts: levels=node cuts=2
+          cuts: domains=/us-east-1
+          cuts: domains=/us-east-1/us-east-1b
+          cuts: domains=/us-east-1/us-east-1c
+          cuts: domains=/us-east-1/us-east-1b/b-2
+          cuts: domains=/us-east-1/us-east-1c/c-3
+        groups: service=kv name=kv-3,kv-5
+          counts: levels=region cuts=1
+          counts: levels=az cuts=2
+          counts: levels=node cuts=2
+          cuts: domains=/us-east-1
+          cuts: domains=/us-east-1/us-east-1b
+          cuts: domains=/us-east-1/us-east-1c
+          cuts: domains=/us-east-1/us-east-1b/b-3
+          cuts: domains=/us-east-1/us-east-1c/c-1
+        groups: service=kv name=kv-4
+          counts: levels=region cuts=1
+          counts: levels=az cuts=2
+          counts: levels=node cuts=2
+          cuts: domains=/us-east-1
+          cuts: domains=/us-east-1/us-east-1b
+          cuts: domains=/us-east-1/us-east-1c
+          cuts: domains=/us-east-1/us-east-1b/b-2
+          cuts: domains=/us-east-1/us-east-1c/c-2
+        groups: service=meta name=meta
+          counts: levels=region cuts=1
+          counts: levels=az cuts=2
+          counts: levels=node cuts=3
+          cuts: domains=/us-east-1
+          cuts: domains=/us-east-1/us-east-1b
+          cuts: domains=/us-east-1/us-east-1c
+          cuts: domains=/us-east-1/us-east-1b/b-1
+          cuts: domains=/us-east-1/us-east-1b/b-2
+          cuts: domains=/us-east-1/us-east-1c/c-1
+      mentions: |
+        9 us-east-1 2 | us-east-1 7 kv 7 kv 7 kv | meta meta meta | us-east-1b 7 kv 7 kv | meta meta | us-east-1c 7 kv 7 kv | meta meta
+        c-1 4 kv 4 kv | meta meta | b-1 3 kv 3 kv | meta meta | b-2 3 kv 3 kv | meta meta | b-3 2 kv 2 kv | c-2 2 kv 2 kv | c-3 1 kv 1 kv
+        kv c-3 1 3 2 | us-east-1 | meta b-2 2 5 3 | us-east-1
+      says: |
         9 single points of failure: the failure of region us-east-1 harms 2 services.
-
-          If this fails     Writes stop          Reads stop           Data at risk
-          region us-east-1  7 shards of kv and   7 shards of kv and   7 shards of kv and
-                            meta                 meta                 meta
-          az us-east-1b     7 shards of kv and   7 shards of kv and   -
-                            meta                 meta
-          az us-east-1c     7 shards of kv and   7 shards of kv and   -
-                            meta                 meta
-          node c-1          4 shards of kv and   4 shards of kv and   -
-                            meta                 meta
-          node b-1          3 shards of kv and   3 shards of kv and   -
-                            meta                 meta
-          node b-2          3 shards of kv and   3 shards of kv and   -
-                            meta                 meta
-          node b-3          2 shards of kv       2 shards of kv       -
-          node c-2          2 shards of kv       2 shards of kv       -
-          node c-3          1 shard of kv        1 shard of kv        -
-
-          why:  kv    if c-3 fails: 1 of 3 replicas left, needs 2
-                      if us-east-1 fails: no copy of the data is up, and there is no backup
-                meta  if b-2 fails: 2 of 5 replicas left, needs 3
-                      if us-east-1 fails: no copy of the data is up, and there is no backup
+        If this fails
+        Reads stop
+        if us-east-1 fails: no copy of the data is up, and there is no backup
     - run: check ../../../topologies/kafka-three-azs.yaml --after "kill b-1" --select FL408
       exit: 0
-      stdout: |
-        ../../../topologies/kafka-three-azs.yaml: checked after 'kill b-1'
-
-          If one fails  broker        az                      region
-          controllers   pauses 3 s  ✓ pauses 3 s              DOWN
-          payments      READ-ONLY   ✕ READ-ONLY               DOWN
-          audit         pauses 9 s  ✓ pauses 9 s              DOWN
-          clicks        loses 30 s  ✓ loses 30 s, pauses 9 s  DOWN
-
-          missed:   payments  survive 2 broker (data): loses its data with b-2 and b-3
-                              rpo 0: can lose any amount of writes with b-2 and b-3
-          assumes:  payments has all replicas in sync before a failure
-                    audit has all replicas in sync before a failure
-          more:     --verbose shows how to verify the assumptions
-
-        passed anyway: 3 of 13 requirements are missed
+      facts: |
+        files: file=../../../topologies/kafka-three-azs.yaml after="kill b-1"
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-1
+              domains=/eu-west-1/eu-west-1b/b-5,/eu-west-1/eu-west-1c/b-6
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-2
+              domains=/eu-west-1/eu-west-1c/b-9,/eu-west-1/eu-west-1a/b-7
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-4
+              domains=/eu-west-1/eu-west-1b/b-2,/eu-west-1/eu-west-1c/b-6
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-5
+              domains=/eu-west-1/eu-west-1c/b-3,/eu-west-1/eu-west-1a/b-4
+          diagnostics: code=FL408 severity=note line=48 column=15 service=audit group=audit-0
+          diagnostics: code=FL408 severity=note line=48 column=15 service=audit group=audit-1 domains=/eu-west-1/eu-west-1a
+          services: name=controllers groups=1
+              tolerance={writes={region=0 az=1 broker=1} reads={region=0 az=1 broker=1} data={region=0 az=1 broker=1}}
+          services: name=payments groups=6
+              tolerance={writes={region=0 az=0 broker=0} reads={region=0 az=1 broker=1} data={region=0 az=1 broker=1}}
+          services: name=audit groups=2
+              tolerance={writes={region=0 az=1 broker=1} reads={region=0 az=1 broker=1} data={region=0 az=1 broker=1}}
+          services: name=clicks groups=2
+              tolerance={writes={region=0 az=1 broker=2} reads={region=0 az=1 broker=2} data={region=0 az=0 broker=0}}
+      mentions: |
+        b-1 | controllers 3s 3s | payments | audit 9s 9s | clicks 30s 30s 9s | payments 2 b-2 b-3 | 0 b-2 b-3 | 3 13
+      says: |
+        survive 2 broker (data): loses its data with b-2 and b-3
+        rpo 0: can lose any amount of writes with b-2 and b-3
 
 - name: check-after-scenario
   why: '--after takes the name of a scenario: all of its steps'
@@ -147,32 +196,32 @@
   steps:
     - run: check input.yaml --after as-found
       exit: 1
-      stdout: |
-        input.yaml: checked after 'as-found'
-
-        input.yaml:5:31: error[FL201] 's' stops if az a fails
-          |
-        5 |   s: {system: raft, survive: [az], replicas: [n1, n2, n3]}
-          |                               ^~
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = fix: bring back node n3
-
-          If one fails  node    az
-          s             DOWN  ✕ DOWN
-
-        failed: 1 requirement is missed
+      facts: |
+        verdict: failed
+        printed: error[FL201]
+        files: file=input.yaml after=as-found
+          diagnostics: code=FL201 severity=error line=5 column=31 service=s group=s domains=/a
+            advice: kind=change actions="heal n3"
+          services: name=s groups=1 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=1 node=1}}
+      mentions: |
+        as-found | s | 1 3 2 | n3 | s
     - run: worst input.yaml --after as-found
       exit: 0
-      stdout: |
-        worst: if a fails, s stops.
-
-          Level  Failure  Stops  Data at risk
-          az     a        s      -
-          az     b        s      -
-          node   n1       s      -
-          node   n2       s      -
-
-          more:  'faultline whatif' shows the causes of each, and how to recover
+      facts: |
+        levels: level=az size=1 proven=true
+          worst:
+            writes: domains=/a groups=1
+            writes: domains=/b groups=1
+            reads: domains=/a groups=1
+            reads: domains=/b groups=1
+        levels: level=node size=1 proven=true
+          worst:
+            writes: domains=/a/n1 groups=1
+            writes: domains=/b/n2 groups=1
+            reads: domains=/a/n1 groups=1
+            reads: domains=/b/n2 groups=1
+      mentions: |
+        b | n1 | n2
     - run: check input.yaml --after as-fond
       exit: 2
       stderr: |
@@ -212,39 +261,34 @@
   steps:
     - run: check cassandra.yaml
       exit: 1
-      stdout: |
-        cassandra.yaml:11:25: error[FL028] 'replication_factor: 3', but shard 'u-1' lists 5 replicas
-           |
-        11 |     replication_factor: 3
-           |                         ^
-           = fix: each replica in 'shards' is a copy, so remove 'replication_factor'; or list the machines of the cluster under 'replicas'
-
-        cassandra.yaml:15:25: error[FL028] 'replication_factor: 3', but shard 'v-1' lists 6 replicas
-           |
-        15 |     replication_factor: 3
-           |                         ^
-           = fix: each replica in 'shards' is a copy, so remove 'replication_factor'; or list the machines of the cluster under 'replicas'
-
-          more:  faultline explain FL028
-
-        failed: 2 errors
+      facts: |
+        verdict: failed
+        printed: error[FL028]*2
+        files: file=cassandra.yaml
+          diagnostics: code=FL028 severity=error line=11 column=25
+          diagnostics: code=FL028 severity=error line=15 column=25
+      mentions: |
+        replication_factor 3 u-1 5 replicas | shards replication_factor replicas | replication_factor 3 v-1 6 replicas
+        shards replication_factor replicas
+      says: |
+        'replication_factor: 3', but shard 'u-1' lists 5 replicas
+        each replica in 'shards' is a copy, so remove 'replication_factor'; or list the machines of the cluster under 'replicas'
     # a parameter that the file's own system uses is not the number of copies
     - run: check own-parameter.yaml
       exit: 0
-      stdout: |
-        own-parameter.yaml: no requirements are set. Single points of failure:
-          az a stops accounts
-          az b stops accounts
-          az c stops accounts
-          = fix: add 'survive: [az]' to each service that must outlive the failure of one az
-
-          If one fails  node        az
-          accounts      pauses 9 s  NO READS
-
-          assumes:  accounts always has a majority of controllers
-          more:     --verbose shows how to verify the assumptions
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=own-parameter.yaml
+          diagnostics: code=FL420 severity=note line=11 column=3 service=accounts
+          services: name=accounts groups=1 tolerance={writes={az=1 node=3} reads={az=0 node=1} data={az=2 node=5}}
+      mentions: |
+        accounts | accounts | accounts | accounts 9s
+      says: |
+        az a stops accounts
+        az b stops accounts
+        az c stops accounts
+        add 'survive: [az]' to each service that must outlive the failure of one az
+        NO READS
 
 - name: check-help
   files:
@@ -326,30 +370,30 @@
         l: {system: primary-standby, failover: manual, survive: [rack], replicas: [n1, n2, n3]}
   run: check input.yaml --quiet --select FL202
   exit: 1
-  stdout: |
-    input.yaml:5:60: error[FL202] 'k' loses recent writes if rack a fails
-      |
-    5 |   k: {system: primary-standby, failover: manual, survive: [rack], replicas: [n1, n2]}
-      |                                                            ^~~~
-      = why: its primary is there, and the other copies can lag by 1 s
-      = fix: set 'ack: insync', 'failover: auto' and 'elect: 60s' for k
-      = and: set 'role: voter' for k on n2
-      = how: use a synchronous standby, if possible, and a failover manager
-      = cost: commits wait for a standby; the old primary needs fencing
-      = or: to accept the risk, set 'may_lose: 1s' for k
-      = remains: 'k' stops if rack a fails
-
-    input.yaml:6:60: error[FL202] 'l' loses recent writes if rack a fails
-      |
-    6 |   l: {system: primary-standby, failover: manual, survive: [rack], replicas: [n1, n2, n3]}
-      |                                                            ^~~~
-      = why: its primary is there, and the other copies can lag by 1 s
-      = fix: set 'ack: insync', 'failover: auto' and 'elect: 60s' for l
-      = and: set 'role: voter' for l on n2
-      = how: use a synchronous standby, if possible, and a failover manager
-      = cost: commits wait for a standby; the old primary needs fencing
-      = or: to accept the risk, set 'may_lose: 1s' for l
-      = remains: 'l' stops if rack a fails
+  facts: |
+    printed: error[FL202]*2
+    files: file=input.yaml
+      diagnostics: code=FL202 severity=error line=5 column=60 service=k group=k domains=/a
+        advice: kind=change
+          edits: do=set service=k key=ack value=insync
+          edits: do=set service=k key=failover value=auto
+          edits: do=set service=k key=elect value=60s
+          edits: do=role service=k shard=k from=/b/n2 to=/b/n2 role=voter
+        advice: kind=accept
+          edits: do=set service=k key=may_lose value=1s
+      diagnostics: code=FL202 severity=error line=6 column=60 service=l group=l domains=/a
+        advice: kind=change
+          edits: do=set service=l key=ack value=insync
+          edits: do=set service=l key=failover value=auto
+          edits: do=set service=l key=elect value=60s
+          edits: do=role service=l shard=l from=/b/n2 to=/b/n2 role=voter
+        advice: kind=accept
+          edits: do=set service=l key=may_lose value=1s
+      services: name=k,l groups=1 tolerance={writes={rack=0 node=0} reads={rack=0 node=0} data={rack=0 node=0}}
+  mentions: |
+    k | 1s | 60s k | k n2 | 1s k | k | l | 1s | 60s l | l n2 | 1s l | l
+  says: |
+    'k' loses recent writes if rack a fails
 
 - name: check-many-notes
   files:
@@ -364,1015 +408,26 @@
         bad: {sql: "select 1 as n", message: "an error"}
   run: check input.yaml
   exit: 1
-  stdout: |
-    input.yaml:8:3: error[FL501] bad: an error
-      |
-    8 |   bad: {sql: "select 1 as n", message: "an error"}
-      |   ^~~
-
-    input.yaml:7:3: note[FL501] rows: row 1
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 2
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 3
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 4
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 5
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 6
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 7
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 8
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 9
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 10
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 11
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 12
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 13
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 14
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 15
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 16
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 17
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 18
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 19
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 20
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 21
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 22
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 23
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 24
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 25
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 26
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 27
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 28
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 29
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 30
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 31
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 32
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 33
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 34
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 35
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 36
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 37
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 38
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 39
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 40
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 41
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 42
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 43
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 44
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 45
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 46
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 47
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 48
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 49
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 50
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 51
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 52
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 53
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 54
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 55
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 56
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 57
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 58
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 59
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 60
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 61
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 62
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 63
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 64
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 65
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 66
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 67
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 68
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 69
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 70
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 71
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 72
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 73
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 74
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 75
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 76
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 77
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 78
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 79
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 80
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 81
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 82
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 83
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 84
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 85
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 86
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 87
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 88
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 89
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 90
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 91
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 92
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 93
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 94
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 95
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 96
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 97
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 98
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 99
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 100
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 101
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 102
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 103
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 104
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 105
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 106
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 107
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 108
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 109
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 110
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 111
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 112
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 113
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 114
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 115
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 116
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 117
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 118
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 119
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 120
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 121
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 122
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 123
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 124
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 125
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 126
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 127
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 128
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 129
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 130
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 131
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 132
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 133
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 134
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 135
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 136
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 137
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 138
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 139
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 140
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 141
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 142
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 143
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 144
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 145
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 146
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 147
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 148
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 149
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 150
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 151
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 152
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 153
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 154
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 155
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 156
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 157
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 158
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 159
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 160
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 161
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 162
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 163
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 164
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 165
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 166
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 167
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 168
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 169
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 170
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 171
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 172
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 173
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 174
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 175
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 176
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 177
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 178
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 179
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 180
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 181
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 182
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 183
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 184
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 185
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 186
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 187
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 188
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 189
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 190
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 191
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 192
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 193
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 194
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 195
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 196
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 197
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 198
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
-
-    input.yaml:7:3: note[FL501] rows: row 199
-      |
-    7 |   rows: {sql: "with recursive c(x) as (select 1 union all select x+1 from c where x<1000) select x from c", mess...
-      |   ^~~~
+  facts: |
+    verdict: failed
+    printed: error[FL501] note[FL501]*199
+    files: file=input.yaml
+      diagnostics: code=FL501 severity=note line=7 column=3 rule=rows times=1000
+      diagnostics: code=FL501 severity=error line=8 column=3 rule=bad
+      services: name=kv groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
+  mentions: |
+    1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18 | 19 | 20 | 21 | 22 | 23 | 24 | 25 | 26 | 27 | 28
+    29 | 30 | 31 | 32 | 33 | 34 | 35 | 36 | 37 | 38 | 39 | 40 | 41 | 42 | 43 | 44 | 45 | 46 | 47 | 48 | 49 | 50 | 51 | 52 | 53 | 54 | 55
+    56 | 57 | 58 | 59 | 60 | 61 | 62 | 63 | 64 | 65 | 66 | 67 | 68 | 69 | 70 | 71 | 72 | 73 | 74 | 75 | 76 | 77 | 78 | 79 | 80 | 81 | 82
+    83 | 84 | 85 | 86 | 87 | 88 | 89 | 90 | 91 | 92 | 93 | 94 | 95 | 96 | 97 | 98 | 99 | 100 | 101 | 102 | 103 | 104 | 105 | 106 | 107
+    108 | 109 | 110 | 111 | 112 | 113 | 114 | 115 | 116 | 117 | 118 | 119 | 120 | 121 | 122 | 123 | 124 | 125 | 126 | 127 | 128 | 129
+    130 | 131 | 132 | 133 | 134 | 135 | 136 | 137 | 138 | 139 | 140 | 141 | 142 | 143 | 144 | 145 | 146 | 147 | 148 | 149 | 150 | 151
+    152 | 153 | 154 | 155 | 156 | 157 | 158 | 159 | 160 | 161 | 162 | 163 | 164 | 165 | 166 | 167 | 168 | 169 | 170 | 171 | 172 | 173
+    174 | 175 | 176 | 177 | 178 | 179 | 180 | 181 | 182 | 183 | 184 | 185 | 186 | 187 | 188 | 189 | 190 | 191 | 192 | 193 | 194 | 195
+    196 | 197 | 198 | 199 | 801 | kv 2s 2s
+  says: |
+    rows: row 1
     input.yaml: 801 more not shown
-
-      If one fails  node        az
-      kv            pauses 2 s  pauses 2 s
-
-      assumes:  for kv, the system is raft, which needs a majority, since 'system' is not set
-      more:     faultline explain FL501
-
-    failed: 1 error (1000 notes)
 
 - name: check-needs-sequence
   files:
@@ -1394,32 +449,22 @@
           replicas: [a2, b2, c2, a1]
   run: check input.yaml
   exit: 1
-  stdout: |
-    input.yaml:14:19: error[FL204] 'web' stops if a1 fails and then az b fails
-       |
-    14 |     survive: [az, node then az, node then node then node]
-       |                   ^~~~~~~~~~~~
-       = why: it needs pd
-              pd has 1 of 3 replicas left, and needs 2 to write
-       = lacks: 2 more AZs for pd, to add 2 replicas
-
-    input.yaml:14:33: error[FL204] 'web' stops if a1 fails and then b1 fails
-       |
-    14 |     survive: [az, node then az, node then node then node]
-       |                                 ^~~~~~~~~~~~~~~~~~~~~~~~
-       = why: it needs pd
-              pd has 1 of 3 replicas left, and needs 2 to write
-       = no fix: none of the moves, replicas and settings that were tried helps
-
-      If one fails  node          az
-      pd            pauses 2 s  ✓ pauses 2 s
-      web           pauses 1 s  ✓ pauses 1 s
-
-      missed:   web  survive node then az: stops with a1, then az b
-                     survive node then node then node: stops with a1, then b1
-      assumes:  for pd, the system is raft, which needs a majority, since 'system' is not set
-
-    failed: 2 of 4 requirements are missed
+  facts: |
+    verdict: failed
+    printed: error[FL204]*2
+    files: file=input.yaml
+      diagnostics: code=FL204 severity=error line=14 column=19 service=web domains=/a/a1,/b
+        advice: kind=lacks lacks={service=pd level=az count=2 replicas=2 moves=0}
+      diagnostics: code=FL204 severity=error line=14 column=33 service=web domains=/a/a1,/b/b1
+      services: name=pd groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
+      services: name=web groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=null node=null}}
+  mentions: |
+    web a1 b | pd | pd 1 3 2 | 2 pd 2 | web a1 b1 | pd | pd 1 3 2 | pd 2s 2s | web 1s 1s | web a1 b | a1 b1
+  says: |
+    'web' stops if a1 fails and then az b fails
+    = no fix: none of the moves, replicas and settings that were tried helps
+    survive node then az: stops with a1, then az b
+    survive node then node then node: stops with a1, then b1
 
 - name: check-other-sites
   files:
@@ -1437,38 +482,30 @@
   steps:
     - run: check aurora.yaml
       exit: 0
-      stdout: |
-        aurora.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [az]' to each service that must outlive the failure of one az
-
-          If one fails  node         az
-          orders        pauses 60 s  pauses 60 s
-
-          assumes:  orders always has its storage volume
-                    clients reconnect after a failover
-          more:     --verbose shows how to verify the assumptions
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=aurora.yaml
+          diagnostics: code=FL420 severity=note line=5 column=3 service=orders
+          services: name=orders groups=1 tolerance={writes={az=2 node=2} reads={az=2 node=2} data={az=null node=null}}
+      mentions: |
+        orders 60s 60s
+      says: |
+        orders always has its storage volume
     - run: check cities.yaml
       exit: 0
-      stdout: |
-        cities.yaml:4:3: note[FL407] 'events' spans only two AZs
-          |
-        4 |   events: {system: cassandra, replication_factor: 3, replicas: [n1, n2, n3, n4, n5, n6]}
-          |   ^~~~~~
-          = why: losing one of them stops writes
-                 if each az is a 'dc' of the system, write 'dc: az'
-          = lacks: a third AZ for events
-
-        cities.yaml: no requirements are set. Single points of failure:
-          az berlin stops events
-          az paris stops events
-          = fix: add 'survive: [az]' to each service that must outlive the failure of one az
-
-          If one fails  node        az
-          events        pauses 2 s  DOWN
-
-        passed: no requirements are set (1 note)
+      facts: |
+        verdict: passed
+        printed: note[FL407]
+        files: file=cities.yaml
+          diagnostics: code=FL407 severity=note line=4 column=3 service=events group=events
+            advice: kind=lacks lacks={service=events level=az count=1 replicas=0 moves=0}
+          services: name=events groups=1
+              tolerance={writes={az=0 node=1 region=null dc=null rack=null} reads={az=0 node=1 region=null dc=null rack=null} data={az=0 node=1 region=null dc=null rack=null}}
+      mentions: |
+        events | dc dc | events | events | events | events 2s
+      says: |
+        if each az is a 'dc' of the system, write 'dc: az'
+        az paris stops events
 
 - name: check-scenario-names
   files:
@@ -1483,76 +520,54 @@
   steps:
     - run: check input.yaml
       exit: 0
-      stdout: |
-        input.yaml:6:3: note[FL419] the scenario 'repair' hides the action 'repair'
-          |
-        6 |   repair: [kill h2]
-          |   ^~~~~~
-          = why: in this file, 'repair' alone runs the scenario
-          = fix: give it another name
-
-        input.yaml:7:3: note[FL419] the scenario 'stop' hides the action 'stop'
-          |
-        7 |   stop: [kill h3]
-          |   ^~~~
-          = why: in this file, 'stop' alone runs the scenario
-          = fix: give it another name
-
-        input.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [host]' to each service that must outlive the failure of one host
-
-          If one fails  host
-          vms           pauses 32 s
-
-          assumes:  vms always has a majority of monitors
-          more:     faultline explain FL419
-                    --verbose shows how to verify the assumptions
-
-        passed: no requirements are set (2 notes)
+      facts: |
+        verdict: passed
+        printed: note[FL419]*2
+        files: file=input.yaml
+          diagnostics: code=FL420 severity=note line=4 column=12 service=vms
+          diagnostics: code=FL419 severity=note line=6 column=3
+          diagnostics: code=FL419 severity=note line=7 column=3
+          services: name=vms groups=1 tolerance={writes={host=1} reads={host=1} data={host=2}}
+      mentions: |
+        repair repair | repair | stop stop | stop | vms 32s
+      says: |
+        the scenario 'repair' hides the action 'repair'
+        in this file, 'repair' alone runs the scenario
+        give it another name
+        add 'survive: [host]' to each service that must outlive the failure of one host
     - run: check input.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL420", "severity": "note", "line": 4, "column": 12, "service": "vms", "message": "a dependency of 'vms' is not checked", "details": ["it depends on a majority of monitors, which the file lacks"], "hint": "add them with the system raft, and needs: {monitors: freeze}"},
-            {"code": "FL419", "severity": "note", "line": 6, "column": 3, "message": "the scenario 'repair' hides the action 'repair'", "details": ["in this file, 'repair' alone runs the scenario"], "hint": "give it another name"},
-            {"code": "FL419", "severity": "note", "line": 7, "column": 3, "message": "the scenario 'stop' hides the action 'stop'", "details": ["in this file, 'stop' alone runs the scenario"], "hint": "give it another name"}], "services": [
-            {"name": "vms", "groups": 1, "tolerance": {"writes": {"host": 1}, "reads": {"host": 1}, "data": {"host": 2}}}]}], "summary": {"errors": 0, "warnings": 0, "notes": 3}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL420 severity=note line=4 column=12 service=vms
+          diagnostics: code=FL419 severity=note line=6 column=3
+          diagnostics: code=FL419 severity=note line=7 column=3
+          services: name=vms groups=1 tolerance={writes={host=1} reads={host=1} data={host=2}}
     # the action, and the scenario
     - run: whatif --verbose input.yaml kill h1 then repair
       exit: 0
-      stdout: |
-        pause: if h1 fails, vms pauses.
-
-          Service  Quorum              Now       Data  RPO  RTO
-          vms      2 in sync, needs 2  no spare  safe  0    32 s
-
-          why:     2 of 3 replicas are up
-                   losing one more can cause an outage
-          pauses:  32 s
-                   detect 30 s + elect 2 s
-
+      facts: |
+        killed=/h1 leaders={votes=0}
+        services: name=vms status=ok
+        repair:
+          services: name=vms replicas=1 machines=1 begins_s=600 done_s=null
+        groups: service=vms name=vms replicas=3 added=/h4 removed=/h1 live=3 leader=/h2 status=ok writes=yes reads=yes data=safe rpo_s=0
+            rto_s=0
+        assumes: service=vms
+      mentions: |
+        h1 vms | vms 2 2 0 32s | 2 3 | 32s | 30s 2s | repair vms | vms 3 2 0 0 | 1 vms h4 | 10min
+      says: |
         recovered: after 'repair', vms keeps running.
-
-          Service  Quorum              Now      Data  RPO  RTO
-          vms      3 in sync, needs 2  running  safe  0    0
-
-          repairs:  1 new replica of vms on h4
-                    begins after 10 min
-          assumes:  vms keeps a majority of monitors
-                    add them with the system raft, and needs: {monitors: freeze}
+        1 new replica of vms on h4
+        begins after 10 min
     - run: whatif --verbose input.yaml repair
       exit: 0
-      stdout: |
-        pause: if h2 fails, vms pauses.
-
-          Service  Quorum              Now       Data  RPO  RTO
-          vms      2 in sync, needs 2  no spare  safe  0    30 s
-
-          why:     2 of 3 replicas are up
-                   losing one more can cause an outage
-          pauses:  30 s
-                   detect 30 s
+      facts: |
+        killed=/h2 leaders={votes=0}
+        services: name=vms status=at-risk
+        groups: service=vms name=vms replicas=3 live=2 leader=/h1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+      mentions: |
+        h2 vms | vms 2 2 0 30s | 2 3 | 30s | 30s
 
 - name: check-untested
   files:
@@ -1582,80 +597,76 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml:12:15: error[FL201] 'sessions' stops if eu-a fails
-        input.yaml:12:26: error[FL201] 'sessions' stops if eu-a fails
-        input.yaml:12:15: error[FL202] 'sessions' loses recent writes if eu-a fails
-        input.yaml:12:26: error[FL202] 'sessions' loses recent writes if eu-a fails
-           = why: it has 1 of 3 replicas left, and needs 2 to write
-           = lacks: a third AZ for sessions, to move 1 replica
-
-        input.yaml:8:15: error[FL205] 'cache' is not tested against 'node'
-          = why: the topology has no domain at level node
-                 'levels' is not set, so eu is at level region, eu-a at az, ra1 at dc and m1 at rack
-          = fix: add 'levels: [region, az, rack, node]'
-
-        input.yaml:4:18: warning[FL425] nothing is at level node
-          |
-        4 |     eu-a: {ra1: [m1], ra2: [m2]}
-          |                  ^~
-          = why: 'm1' is at level rack
-          = fix: list only the 4 levels of the topology in 'levels'
-          = or: add the missing domains
-
-        input.yaml:11:3: note[FL407] 'sessions' spans only two AZs
-
-          If one fails  rack        dc          az    region
-          cache         DOWN        DOWN        DOWN  DOWN
-          sessions      pauses 2 s  pauses 2 s  DOWN  DOWN
-
-          missed:    sessions  survive az + node: stops with eu-a
-                               survive node then az: stops with eu-a
-          in doubt:  cache     survive node: nothing to test
-                               rpo 0: nothing to test
-                     sessions  spread at most 1 per node: nothing to test
-          assumes:   for cache and sessions, the system is raft, which needs a majority, since 'system' is not set
-          more:      faultline explain FL205 FL425
-                     --verbose shows each finding in its file
-
+      facts: |
+        verdict: failed
+        printed: error[FL201]*2 error[FL202]*2 error[FL205] note[FL407] warning[FL425]
+        files: file=input.yaml
+          diagnostics: code=FL425 severity=warning line=4 column=18
+          diagnostics: code=FL205 severity=error line=8 column=15 service=cache
+          diagnostics: code=FL407 severity=note line=11 column=3 service=sessions group=sessions
+            advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}
+          diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          services: name=cache groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
+          services: name=sessions groups=1
+              tolerance={writes={region=0 az=0 dc=1 rack=1 node=null} reads={region=0 az=0 dc=1 rack=1 node=null} data={region=0 az=0 dc=1 rack=1 node=null}}
+      mentions: |
+        sessions eu-a | sessions eu-a | sessions eu-a | sessions eu-a | 1 3 2 | sessions 1 | cache | levels eu eu-a ra1 m1 | levels | m1
+        4 levels levels | sessions | cache | sessions 2s 2s | sessions eu-a | eu-a | cache | 0 | sessions 1
+      says: |
+        the topology has no domain at level node
+        'levels' is not set, so eu is at level region, eu-a at az, ra1 at dc and m1 at rack
+        add 'levels: [region, az, rack, node]'
+        'm1' is at level rack
+        survive node: nothing to test
+        rpo 0: nothing to test
+        spread at most 1 per node: nothing to test
         failed: 2 of 5 requirements are missed (3 in doubt, 1 warning, 1 note)
     - run: check input.yaml --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL425", "severity": "warning", "line": 4, "column": 18, "message": "nothing is at level node", "details": ["'m1' is at level rack"], "hint": "list only the 4 levels of the topology in 'levels'", "alternative": "add the missing domains"},
-            {"code": "FL205", "severity": "error", "line": 8, "column": 15, "service": "cache", "message": "'cache' is not tested against 'node'", "details": ["the topology has no domain at level node", "'levels' is not set, so eu is at level region, eu-a at az, ra1 at dc and m1 at rack"], "hint": "add 'levels: [region, az, rack, node]'"},
-            {"code": "FL407", "severity": "note", "line": 11, "column": 3, "service": "sessions", "group": "sessions", "message": "'sessions' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "get a third AZ for sessions", "advice": [
-              {"kind": "lacks", "lacks": {"service": "sessions", "level": "az", "count": 1, "replicas": 0, "moves": 0}}]},
-            {"code": "FL201", "severity": "error", "line": 12, "column": 15, "service": "sessions", "group": "sessions", "domains": ["/eu/eu-a"], "message": "'sessions' stops if eu-a fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third AZ for sessions, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "sessions", "level": "az", "count": 1, "inside": "/eu", "replicas": 0, "moves": 1}}]},
-            {"code": "FL202", "severity": "error", "line": 12, "column": 15, "service": "sessions", "group": "sessions", "domains": ["/eu/eu-a"], "message": "'sessions' loses recent writes if eu-a fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third AZ for sessions, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "sessions", "level": "az", "count": 1, "inside": "/eu", "replicas": 0, "moves": 1}}]},
-            {"code": "FL201", "severity": "error", "line": 12, "column": 26, "service": "sessions", "group": "sessions", "domains": ["/eu/eu-a"], "message": "'sessions' stops if eu-a fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third AZ for sessions, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "sessions", "level": "az", "count": 1, "inside": "/eu", "replicas": 0, "moves": 1}}]},
-            {"code": "FL202", "severity": "error", "line": 12, "column": 26, "service": "sessions", "group": "sessions", "domains": ["/eu/eu-a"], "message": "'sessions' loses recent writes if eu-a fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third AZ for sessions, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "sessions", "level": "az", "count": 1, "inside": "/eu", "replicas": 0, "moves": 1}}]}], "services": [
-            {"name": "cache", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": null}, "reads": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": null}, "data": {"region": 0, "az": 0, "dc": 0, "rack": 0, "node": null}}},
-            {"name": "sessions", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "dc": 1, "rack": 1, "node": null}, "reads": {"region": 0, "az": 0, "dc": 1, "rack": 1, "node": null}, "data": {"region": 0, "az": 0, "dc": 1, "rack": 1, "node": null}}}]}], "summary": {"errors": 5, "warnings": 1, "notes": 1}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL425 severity=warning line=4 column=18
+          diagnostics: code=FL205 severity=error line=8 column=15 service=cache
+          diagnostics: code=FL407 severity=note line=11 column=3 service=sessions group=sessions
+            advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}
+          diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
+            advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+          services: name=cache groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
+          services: name=sessions groups=1
+              tolerance={writes={region=0 az=0 dc=1 rack=1 node=null} reads={region=0 az=0 dc=1 rack=1 node=null} data={region=0 az=0 dc=1 rack=1 node=null}}
     - run: check load.yaml --quiet --select FL205
       exit: 1
-      stdout: |
-        load.yaml:6:69: error[FL205] 'db' is not tested against 'load'
-          |
-        6 |   db: {system: postgres-patroni, survive: {writes: [az], load: [az, rack]}, replicas: [a, b]}
-          |                                                                     ^~~~
-          = why: the topology has no domain at level rack
-          = fix: place its replicas on domains at level rack
-          = or: require a level that they are at, such as az
-
-        load.yaml:7:49: error[FL205] 'app' is not tested against 'load'
-          |
-        7 |   app: {system: load-balancer, survive: {load: {shared: 80%}}, replicas: [a, b]}
-          |                                                 ^~~~~~
-          = why: the file has no shared domains
-          = fix: list what its replicas share, such as a power feed, under 'shared'
-          = or: remove the requirement
+      facts: |
+        printed: error[FL205]*2
+        files: file=load.yaml
+          diagnostics: code=FL205 severity=error line=6 column=69 service=db
+          diagnostics: code=FL205 severity=error line=7 column=49 service=app
+          services: name=db groups=1
+              tolerance={writes={az=1 rack=null node=null} reads={az=1 rack=null node=null} data={az=0 rack=null node=null}}
+          services: name=app groups=1
+              tolerance={writes={az=1 rack=null node=null} reads={az=1 rack=null node=null} data={az=null rack=null node=null}}
+      mentions: |
+        db load | app load | shared | shared
+      says: |
+        place its replicas on domains at level rack
+        require a level that they are at, such as az
+        the file has no shared domains
+        remove the requirement
 
 - name: generate-wrong
   why: rules that can't be followed are refused where they ask for too much
@@ -1694,68 +705,47 @@
   steps:
     - run: check room.yaml
       exit: 1
-      stdout: |
-        room.yaml:7:42: error[FL066] spread like this, 3 replicas per shard don't fit on 18 domains; only 2 can be placed
-          |
-        7 |       generate: {count: 10, replicas: 3, spread: {az: 1}}
-          |                                          ^~~~~~
-          = fix: use fewer replicas, or allow more per domain in 'spread'
-
-        room.yaml:10:68: error[FL066] a scatter width of 18 is impossible with 18 domains; the maximum is 17
-           |
-        10 |       generate: {count: 10, replicas: 3, method: copyset, scatter: 18}
-           |                                                                    ^~
-           = fix: reduce 'scatter', or use more domains
-
-          more:  faultline explain FL066
-
-        failed: 2 errors
+      facts: |
+        verdict: failed
+        printed: error[FL066]*2
+        files: file=room.yaml
+          diagnostics: code=FL066 severity=error line=7 column=42
+          diagnostics: code=FL066 severity=error line=10 column=68
+      mentions: |
+        spread 3 18 2 | spread | scatter 18 18 17 | scatter
+      says: |
+        spread like this, 3 replicas per shard don't fit on 18 domains; only 2 can be placed
+        use fewer replicas, or allow more per domain in 'spread'
+        a scatter width of 18 is impossible with 18 domains; the maximum is 17
+        reduce 'scatter', or use more domains
     - run: check keys.yaml
       exit: 1
-      stdout: |
-        keys.yaml:7:7: error[FL023] 'generate' requires 'replicas', the number of replicas per shard
-          |
-        7 |       generate: {count: 10, replica: 3, spead: [az], method: copyset2}
-          |       ^~~~~~~~
-
-        keys.yaml:7:29: error[FL020] unknown key 'replica'
-          |
-        7 |       generate: {count: 10, replica: 3, spead: [az], method: copyset2}
-          |                             ^~~~~~~
-          = fix: did you mean 'replicas'?
-
-        keys.yaml:7:41: error[FL020] unknown key 'spead'
-          |
-        7 |       generate: {count: 10, replica: 3, spead: [az], method: copyset2}
-          |                                         ^~~~~
-          = fix: did you mean 'spread'?
-
-        keys.yaml:7:62: error[FL043] 'copyset2' is not a valid method
-          |
-        7 |       generate: {count: 10, replica: 3, spead: [az], method: copyset2}
-          |                                                              ^~~~~~~~
-          = fix: did you mean 'copyset'?
-
-        keys.yaml:10:7: error[FL028] 'generate' can't be combined with listed shards
-           |
-        10 |       generate: {count: 10, replicas: 3}
-           |       ^~~~~~~~
-           = fix: split them into two services
-
-          more:  faultline explain FL020 FL023 FL028 FL043
-
-        failed: 5 errors
+      facts: |
+        verdict: failed
+        printed: error[FL020]*2 error[FL023] error[FL028] error[FL043]
+        files: file=keys.yaml
+          diagnostics: code=FL023 severity=error line=7 column=7
+          diagnostics: code=FL020 severity=error line=7 column=29
+          diagnostics: code=FL020 severity=error line=7 column=41
+          diagnostics: code=FL043 severity=error line=7 column=62
+          diagnostics: code=FL028 severity=error line=10 column=7
+      mentions: |
+        generate replicas replicas | replicas | spead | spread | copyset2 | copyset | generate
+      says: |
+        'copyset2' is not a valid method
+        'generate' can't be combined with listed shards
+        split them into two services
     - run: check much.yaml
       exit: 1
-      stdout: |
-        much.yaml:7:7: error[FL010] more than 100000000 nodes after expanding aliases, ranges and rules
-          |
-        7 |       generate: {count: 90000000, replicas: 18}
-          |       ^~~~~~~~
-
-          more:  faultline explain FL010
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL010]
+        files: file=much.yaml
+          diagnostics: code=FL010 severity=error line=7 column=7
+      mentions: |
+        100000000
+      says: |
+        more than 100000000 nodes after expanding aliases, ranges and rules
 
 - name: leader-outside-feed
   files:
@@ -1771,20 +761,28 @@
   steps:
     - run: check input.yaml --quiet --select FL415
       exit: 0
-      stdout: |
-        input.yaml:8:3: note[FL415] 'any-leader' is cheaper with its leader on n2
-          |
-        8 |   any-leader: {system: kafka-acks1, traffic: 10MB/s, replicas: [n1, n2, n4]}
-          |   ^~~~~~~~~~
-          = why: replication would cost 259.20 a month instead of 518.40
-          = fix: list that replica first, and let the system prefer it as leader
+      facts: |
+        printed: note[FL415]
+        files: file=input.yaml
+          diagnostics: code=FL415 severity=note line=8 column=3 service=any-leader group=any-leader domains=/b/n2
+          services: name=k,any-leader groups=1 tolerance={writes={az=1 node=2} reads={az=1 node=2} data={az=0 node=0}}
+      mentions: |
+        any-leader n2 | 259.20 518.40
+      says: |
+        'any-leader' is cheaper with its leader on n2
+        replication would cost 259.20 a month instead of 518.40
+        list that replica first, and let the system prefer it as leader
     - run: suggest input.yaml --leaders
       exit: 0
-      stdout: |
+      facts: |
+        moves: service=any-leader group=any-leader from=/a/n1 to=/b/n2
+        moves: service=any-leader group=any-leader from=/b/n2 to=/a/n1
+        groups: service=any-leader name=any-leader moves=2 fewest=true leader=/b/n2 price_month={old=518.4 new=259.2}
+      mentions: |
+        1 | any-leader n2 259.20 518.40
+      says: |
         reorder: 1 shard costs less with another leader.
-
-          Service     Change        Per month  Now
-          any-leader  lead from n2  259.20     518.40
+        lead from n2
 
 - name: machines-of-others
   why: no database moves to an etcd machine
@@ -1806,109 +804,119 @@
   steps:
     - run: check input.yaml --quiet --select FL101
       exit: 1
-      stdout: |
-        input.yaml:6:56: error[FL101] 'pg' has 2 replicas in zone a
-          |
-        6 |   pg: {system: postgres-patroni-strict, spread: {zone: 1}, replicas: [pg-1, pg-2, pg-4]}
-          |                                                        ^
-          = why: 'spread' allows 1 per zone
-                 they are on node pg-1 and node pg-4
-          = fix: move pg from pg-4 to a new machine in zone c
-          = how: start Patroni there, let it catch up, then stop the old member
+      facts: |
+        printed: error[FL101]
+        files: file=input.yaml
+          diagnostics: code=FL101 severity=error line=6 column=56 service=pg group=pg domains=/a
+            advice: kind=change
+              edits: do=move service=pg shard=pg from=/a/pg-4 new_machine_in=/c role=voter
+          services: name=etcd groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
+          services: name=pg groups=1 tolerance={writes={zone=0 node=1} reads={zone=1 node=2} data={zone=0 node=1}}
+      mentions: |
+        pg 2 | spread 1 | pg-1 pg-4 | pg pg-4 c
+      says: |
+        'spread' allows 1 per zone
     - run: suggest input.yaml
       exit: 0
-      stdout: |
-        no move found: 1 service still misses requirements.
-
-          Service  Misses             Why
-          pg       spread: {zone: 1}  other services have the machines it needs
-
-          fix:  move pg from pg-4 to a new machine in zone c
-                  how: start Patroni there, let it catch up, then stop the old member
+      facts: |
+        impossible: service=pg name=pg proven=true
+        advice: kind=change
+          edits: do=move service=pg shard=pg from=/a/pg-4 new_machine_in=/c role=voter
+      mentions: |
+        1 | pg 1 | pg pg-4 c
+      says: |
+        spread: {zone: 1}
+        other services have the machines it needs
     - run: can input.yaml kill pg-1
       exit: 1
-      stdout: |
-        no: pg-1 can't be killed. pg would pause.
-
-          Service  Quorum         Then
-          pg       2 up, needs 2  pauses 40 s
-
-          instead:  etcd-1, etcd-2 or c can be killed
-                    if the pause is acceptable, add: --pause 40s
-          assumes:  pg-1 leads pg, because it is listed first
+      facts: |
+        verdict: no
+        instead=/a/etcd-1,/b/etcd-2,/c settled=true answer=no
+        stops: service=pg name=pg harm=pause pause_s=40
+        advice: kind=accept options=--pause,40s
+        if_leader: service=pg name=pg domain=/a/pg-1 harm=pause
+        doubts: id=postgres-patroni-strict-etcd service=pg reading=service run="etcdctl member list -w json"
+      mentions: |
+        pg 2 2 40s | etcd-1 etcd-2 c | 40s
     - run: check with-spare.yaml --quiet --select FL101
       exit: 1
-      stdout: |
-        with-spare.yaml:6:56: error[FL101] 'pg' has 2 replicas in zone a
-          |
-        6 |   pg: {system: postgres-patroni-strict, spread: {zone: 1}, replicas: [pg-1, pg-2, pg-4]}
-          |                                                        ^
-          = why: 'spread' allows 1 per zone
-                 they are on node pg-1 and node pg-4
-          = fix: move pg from pg-4 to spare
-          = how: start Patroni there, let it catch up, then stop the old member
+      facts: |
+        printed: error[FL101]
+        files: file=with-spare.yaml
+          diagnostics: code=FL101 severity=error line=6 column=56 service=pg group=pg domains=/a
+            advice: kind=change
+              edits: do=move service=pg shard=pg from=/a/pg-4 to=/c/spare role=voter
+          services: name=etcd groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
+          services: name=pg groups=1 tolerance={writes={zone=0 node=1} reads={zone=1 node=2} data={zone=0 node=1}}
+      mentions: |
+        pg 2 | spread 1 | pg-1 pg-4 | pg pg-4 spare
     - run: suggest with-spare.yaml
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Move           Across
-          pg       pg-4 to spare  a to c
+      facts: |
+        moves: service=pg group=pg from=/a/pg-4 to=/c/spare
+        groups: service=pg name=pg moves=1 fewest=true
+      mentions: |
+        1 | pg pg-4 spare c
     - run: can with-spare.yaml kill pg-1
       exit: 1
-      stdout: |
-        no: pg-1 can't be killed. pg would pause.
-
-          Service  Quorum         Then
-          pg       2 up, needs 2  pauses 40 s
-
-          instead:  etcd-1, etcd-2 or c can be killed
-                    if the pause is acceptable, add: --pause 40s
-          assumes:  pg-1 leads pg, because it is listed first
+      facts: |
+        verdict: no
+        instead=/a/etcd-1,/b/etcd-2,/c settled=true answer=no
+        stops: service=pg name=pg harm=pause pause_s=40
+        advice: kind=accept options=--pause,40s
+        if_leader: service=pg name=pg domain=/a/pg-1 harm=pause
+        doubts: id=postgres-patroni-strict-etcd service=pg reading=service run="etcdctl member list -w json"
+      mentions: |
+        pg 2 2 40s | etcd-1 etcd-2 c | 40s
 
 - name: one-group
   fixture: one-group
   steps:
     - run: check input.yaml
       exit: 0
-      stdout: |
-        input.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-          If one fails  node         dc
-          s             pauses 11 s  pauses 11 s
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=input.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+      mentions: |
+        s 11s 11s
     - run: whatif --verbose input.yaml
       exit: 0
-      stdout: |
-        ok: with everything up, s keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          s        3 up, needs 2  running  safe  0    0
+      facts: |
+        leaders={votes=0}
+        services: name=s status=ok
+        groups: service=s name=g replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        s | s 3 2 0 0
 
 - name: shop
   fixture: shop
   run: check input.yaml
   exit: 1
-  stdout: |
-    input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-    input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
-       |
-    32 |     survive: [az]
-       |               ^~
-       = why: it has all its replicas there
-       = fix: move carts-0 from n2 to n5
-       = and: move carts-0 from n3 to n6
-
-      If one fails  node    rack        dc      az          region  shared
-      orders        7 s   ✓ pauses 7 s  7 s   ✓ pauses 7 s  DOWN    DOWN
-      carts         6 s     DOWN        DOWN  ✕ DOWN        DOWN    DOWN
-      archive       DOWN    DOWN        DOWN    DOWN        DOWN    ok
-
-      more:  faultline suggest input.yaml
-
-    failed: 1 of 3 requirements is missed
+  facts: |
+    verdict: failed
+    printed: error[FL201] error[FL202]
+    files: file=input.yaml
+      diagnostics: code=FL407 severity=note line=29 column=3 service=carts group=carts-0
+        advice: kind=change
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+      diagnostics: code=FL201 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+        advice: kind=change
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+      diagnostics: code=FL202 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+        advice: kind=change
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+      services: name=orders groups=3
+          tolerance={writes={region=0 az=1 dc=1 rack=1 node=1} reads={region=0 az=1 dc=1 rack=1 node=1} data={region=0 az=1 dc=1 rack=1 node=1}}
+      services: name=carts groups=1
+          tolerance={writes={region=0 az=0 dc=0 rack=0 node=1} reads={region=0 az=0 dc=0 rack=0 node=1} data={region=0 az=0 dc=0 rack=0 node=1}}
+      services: name=archive groups=1
+          tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
+  mentions: |
+    carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6 | orders 7s 7s 7s 7s | carts 6s | archive
 
 - name: unknown-locations
   why: 'unknown is no third zone: not for advice, not for moves'
@@ -1931,90 +939,59 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml:8:42: error[FL201] 'in-two-zones' stops if lake fails
-        input.yaml:8:42: error[FL202] 'in-two-zones' loses recent writes if lake fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = lacks: one more AZ for in-two-zones, to move 1 replica
-
-        input.yaml:9:42: error[FL201] 'partly-known' stops if az unknown fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 the az of the machines in 'unknown' is not known, so they may fail together
-          = fix: move these machines to their az in the topology
-          = or: import them again with '--topology FILE'
-
-        input.yaml:9:42: error[FL202] 'partly-known' loses recent writes if az unknown fails
-          = why: the 2 replicas there can acknowledge a write before the others have it
-                 the az of the machines in 'unknown' is not known, so they may fail together
-          = fix: move these machines to their az in the topology
-          = or: import them again with '--topology FILE'
-
-        input.yaml:10:39: error[FL101] 'spread' has 2 replicas in az unknown
-           = why: 'spread' allows 1 per AZ
-                  the az of the machines in 'unknown' is not known, so they may fail together
-           = fix: move these machines to their az in the topology
-           = or: import them again with '--topology FILE'
-
-        input.yaml:14:35: error[FL201] 'racks' stops if unknown-rack fails
-           = why: it has 1 of 3 replicas left, and needs 2 to write
-                  the rack of the machines in 'unknown-rack' is not known, so they may fail together
-           = fix: move these machines to their rack in the topology
-           = or: import them again with '--topology FILE'
-
-        input.yaml:14:35: error[FL202] 'racks' loses recent writes if unknown-rack fails
-           = why: the 2 replicas there can acknowledge a write before the others have it
-                  the rack of the machines in 'unknown-rack' is not known, so they may fail together
-           = fix: move these machines to their rack in the topology
-           = or: import them again with '--topology FILE'
-
-        input.yaml:13:3: note[FL407] 'advice' spans only two AZs
-
-          If one fails  node          rack          az
-          in-two-zones  pauses 2 s    pauses 2 s  ✕ DOWN
-          partly-known  pauses 2 s    DOWN        ✕ DOWN
-          spread        pauses 2 s    DOWN          DOWN
-          no-advice     pauses 2 s    DOWN          DOWN
-          advice        pauses 2 s    DOWN          DOWN
-          racks         pauses 2 s  ✕ DOWN          DOWN
-
-          missed:  spread  spread at most 1 per az: 2 in az unknown
-          more:    faultline explain FL101 FL201 FL202
-                   --verbose shows each finding in its file
-
-        failed: 4 of 4 requirements are missed (1 note)
+      facts: |
+        verdict: failed
+        printed: error[FL101] error[FL201]*3 error[FL202]*3 note[FL407]
+        files: file=input.yaml
+          diagnostics: code=FL201 severity=error line=8 column=42 service=in-two-zones group=in-two-zones domains=/lake
+            advice: kind=lacks lacks={service=in-two-zones level=az count=1 replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=8 column=42 service=in-two-zones group=in-two-zones domains=/lake
+            advice: kind=lacks lacks={service=in-two-zones level=az count=1 replicas=0 moves=1}
+          diagnostics: code=FL201 severity=error line=9 column=42 service=partly-known group=partly-known domains=/unknown
+          diagnostics: code=FL202 severity=error line=9 column=42 service=partly-known group=partly-known domains=/unknown
+          diagnostics: code=FL101 severity=error line=10 column=39 service=spread group=spread domains=/unknown
+          diagnostics: code=FL407 severity=note line=13 column=3 service=advice group=advice
+          diagnostics: code=FL201 severity=error line=14 column=35 service=racks group=racks domains=/unknown/unknown-rack
+          diagnostics: code=FL202 severity=error line=14 column=35 service=racks group=racks domains=/unknown/unknown-rack
+          services: name=in-two-zones groups=1 tolerance={writes={az=0 rack=1 node=1} reads={az=0 rack=1 node=1} data={az=0 rack=1 node=1}}
+          services: name=partly-known,spread,no-advice,advice,racks groups=1
+              tolerance={writes={az=0 rack=0 node=1} reads={az=0 rack=0 node=1} data={az=0 rack=0 node=1}}
+      mentions: |
+        in-two-zones lake | in-two-zones lake | 1 3 2 | in-two-zones 1 | partly-known unknown | 1 3 2 | unknown | partly-known unknown | 2
+        unknown | spread 2 unknown | spread 1 | unknown | racks unknown-rack | 1 3 2 | unknown-rack | racks unknown-rack | 2 | unknown-rack
+        advice | in-two-zones 2s 2s | partly-known 2s | spread 2s | no-advice 2s | advice 2s | racks 2s | spread spread 1 2 unknown
+      says: |
+        move these machines to their az in the topology
+        'spread' allows 1 per AZ
     - run: suggest input.yaml
       exit: 0
-      stdout: |
-        partly fixable: moving 3 replicas helps, but 1 service needs more.
-
-          Service       Move      Across
-          partly-known  u1 to b2  unknown to hill
-          spread        u1 to b2  unknown to hill
-          racks         u2 to a2  unknown to lake
-
-          unknown:  the az of u1 and other machines is unknown
-                    the rack of u1 and other machines is unknown
-          slower:   racks  writes take 1.5 ms instead of 100 us (estimated)
-
-          Service       Misses       Why
-          in-two-zones  survive: az  in 2 AZs, a failure can leave 1 of 3, and it needs 2
-
-          fix:  get one more AZ for in-two-zones, to move 1 replica
+      facts: |
+        moves: service=partly-known group=partly-known from=/unknown/unknown-rack/u1 to=/hill/r1/b2
+        moves: service=spread group=spread from=/unknown/unknown-rack/u1 to=/hill/r1/b2
+        moves: service=racks group=racks from=/unknown/unknown-rack/u2 to=/lake/r1/a2
+        groups: service=partly-known name=partly-known moves=1 fewest=true
+        groups: service=spread name=spread moves=1 fewest=true
+        groups: service=racks name=racks moves=1 fewest=true
+        impossible: service=in-two-zones name=in-two-zones proven=true
+        advice: kind=lacks lacks={service=in-two-zones level=az count=1 replicas=0 moves=1}
+        write_latency: service=racks median_ms={old=0.1 new=1.5} worst_ms={old=0.1 new=1.5}
+      mentions: |
+        3 1 | partly-known u1 b2 unknown hill | spread u1 b2 unknown hill | racks u2 a2 unknown lake | unknown u1 unknown | u1 unknown
+        racks 1.5ms 100us | in-two-zones 2 1 3 2 | in-two-zones 1
+      says: |
+        the az of u1 and other machines is unknown
     - run: render input.yaml --size 80x12
       exit: 0
-      stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
-          ALL SERVICES UP   4 requirements are missed.
-                         lake      hill      unknown   Quorum         If lake fails
-         in-two-zones !  ★ a1 ● a3 ● b1      ·         3 up, needs 2  down
-         partly-known !  ★ a1      ·         ● u1 ● u2 3 up, needs 2  no spare
-         spread !        ★ a1      ·         ● u1 ● u2 3 up, needs 2  no spare
-         no-advice !     ★ a1      ·         ● u1 ● u2 3 up, needs 2  no spare
-         would stop      1*        1                   ↓ 2 more
-         ─ If lake fails ───────────────────────────────────── 16 more lines: press 3 ─
-         in-two-zones would stop.
-         ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ←↑↓→ choose   K kill lake   S fix   M move   Enter zoom in   ? help   q quit
+      not_text: [DOWN, LOST]
+      mentions: |
+        4 | a1 a3 b1 3 2 | a1 u1 u2 3 2 | a1 u1 u2 3 2 | a1 u1 u2 3 2 | 1 1 2 | 16 3
+      says: |
+        in-two-zones !
+        partly-known !
+        spread !
+        no-advice !
+        ─ If lake fails ───────────────────────────────────── 16 more lines: press 3 ─
+        in-two-zones would stop.
 
 - name: range-in-a-list-braces
   why: YAML itself rejects this in a list on one line.

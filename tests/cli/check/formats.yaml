@@ -437,55 +437,77 @@
         </checkstyle>
     - run: check --format gcc --format json=/dev/stderr bad.yaml
       exit: 1
-      stdout: |
-        bad.yaml:2:12: note: r is the only region [FL406]
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
-      stderr: |
+      facts: |
+        printed: error note*2
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        1 | FL406 2 12 r | FL401 5 3 s s s 2 1 | FL201 7 15 s s r s 1 2 2 s | s 1 0 0 | s 1 0 0 0 0 0 0 0 1 1 1 0 2 | r | s | s
+      says: |
         {"faultline": 1, "files": [
-          {"file": "bad.yaml", "diagnostics": [
-            {"code": "FL406", "severity": "note", "line": 2, "column": 12, "message": "r is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
-            {"code": "FL401", "severity": "note", "line": 5, "column": 3, "service": "s", "group": "s", "message": "'s' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
-            {"code": "FL201", "severity": "error", "line": 7, "column": 15, "service": "s", "group": "s", "domains": ["/r/a"], "message": "'s' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "hint": "get a third AZ for s", "advice": [
-              {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 0}}]}], "services": [
-            {"name": "s", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 1, "warnings": 0, "notes": 2}}
+        {"file": "bad.yaml", "diagnostics": [
+        {"code": "FL406", "severity": "note", "line": 2, "column": 12, "message": "r is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
+        {"code": "FL401", "severity": "note", "line": 5, "column": 3, "service": "s", "group": "s", "message": "'s' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
+        {"code": "FL201", "severity": "error", "line": 7, "column": 15, "service": "s", "group": "s", "domains": ["/r/a"], "message": "'s' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "hint": "get a third AZ for s", "advice": [
+        {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 0}}]}], "services": [
+        {"name": "s", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 1, "warnings": 0, "notes": 2}}
     - run: check --format gcc --format json=nosuch/report.json bad.yaml
       exit: 3
-      stdout: |
-        bad.yaml:2:12: note: r is the only region [FL406]
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
-      stderr: |
+      facts: |
+        printed: error note*2
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        r | s | s
+      says: |
         faultline: cannot write 'nosuch/report.json': No such file or directory
     - run: check --format gcc --format json=. bad.yaml
       exit: 3
-      stdout: |
-        bad.yaml:2:12: note: r is the only region [FL406]
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
-      stderr: |
+      facts: |
+        printed: error note*2
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        r | s | s
+      says: |
         faultline: cannot write '.': Is a directory
     # the last one counts, also for a wrapper that puts its own first
     - run: check --format json --format gcc bad.yaml
       exit: 1
-      stdout: |
-        bad.yaml:2:12: note: r is the only region [FL406]
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
+      facts: |
+        printed: error note*2
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        r | s | s
     - run: check --format gcc --format json=/dev/stderr --format text --format gcc bad.yaml
       exit: 1
-      stdout: |
-        bad.yaml:2:12: note: r is the only region [FL406]
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
-      stderr: |
-        {"faultline": 1, "files": [
-          {"file": "bad.yaml", "diagnostics": [
-            {"code": "FL406", "severity": "note", "line": 2, "column": 12, "message": "r is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
-            {"code": "FL401", "severity": "note", "line": 5, "column": 3, "service": "s", "group": "s", "message": "'s' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
-            {"code": "FL201", "severity": "error", "line": 7, "column": 15, "service": "s", "group": "s", "domains": ["/r/a"], "message": "'s' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "hint": "get a third AZ for s", "advice": [
-              {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 0}}]}], "services": [
-            {"name": "s", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 1, "warnings": 0, "notes": 2}}
+      facts: |
+        printed: error note*2
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        1 | FL406 2 12 r | FL401 5 3 s s s 2 1 | FL201 7 15 s s r s 1 2 2 s | s 1 0 0 | s 1 0 0 0 0 0 0 0 1 1 1 0 2 | r | s | s
     - run: check --format gcc --format gcc=a --format json=./a bad.yaml
       exit: 2
       stderr: |
@@ -499,38 +521,39 @@
     # each report has what it would have alone: one finding for both groups, or one for each
     - run: check --format gcc --format json=/dev/stderr groups.yaml
       exit: 0
-      stdout: |
-        groups.yaml:2:12: note: r is the only region [FL406]
+      facts: |
+        printed: note*5
+        files: file=groups.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=7 column=3 service=s group=one,two
+          diagnostics: code=FL414 severity=note line=8 column=20
+          diagnostics: code=FL501 severity=note line=10 column=14 rule=small service=s group=one
+          diagnostics: code=FL501 severity=note line=10 column=29 rule=small service=s group=two
+          suppressed: code=FL201 severity=error line=9 column=15 service=s group=one domains=/r/a reason="two is enough here"
+          suppressed: code=FL201 severity=error line=9 column=15 service=s group=two domains=/r/b reason="two is enough here"
+          services: name=s groups=2 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        1 | FL406 2 12 r | FL401 7 3 s 2 1 | FL401 7 3 s 2 1 | FL414 8 20 FL401 8 FL401 | FL501 10 14 s | FL501 10 29 s
+        FL201 9 15 s r 1 2 2 | FL201 9 15 s r b b 1 2 2 | s 2 0 0 0 0 0 0 0 1 1 0 0 6 2 | r | 2 | FL401 8
+      says: |
+        {"code": "FL414", "severity": "note", "line": 8, "column": 20, "message": "unused ignore comment: there is no FL401 on line 8", "hint": "remove FL401 from the comment"},
+        {"code": "FL501", "severity": "note", "line": 10, "column": 14, "rule": "small", "service": "s", "group": "one", "message": "small: one is small"},
+        {"code": "FL501", "severity": "note", "line": 10, "column": 29, "rule": "small", "service": "s", "group": "two", "message": "small: two is small"}], "suppressed": [
+        {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "one", "domains": ["/r/a"], "message": "'one' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"},
+        {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "two", "domains": ["/r/b"], "message": "'two' stops if az b fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"}], "services": [
         groups.yaml:7:3: note: 'one' has an even number of voters (2 shards: one and two) [FL401]
-        groups.yaml:8:20: note: unused ignore comment: there is no FL401 on line 8 [FL414]
-        groups.yaml:10:14: note: small: one is small [FL501]
-        groups.yaml:10:29: note: small: two is small [FL501]
-      stderr: |
-        {"faultline": 1, "files": [
-          {"file": "groups.yaml", "diagnostics": [
-            {"code": "FL406", "severity": "note", "line": 2, "column": 12, "message": "r is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
-            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "s", "group": "one", "message": "'one' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
-            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "s", "group": "two", "message": "'two' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
-            {"code": "FL414", "severity": "note", "line": 8, "column": 20, "message": "unused ignore comment: there is no FL401 on line 8", "hint": "remove FL401 from the comment"},
-            {"code": "FL501", "severity": "note", "line": 10, "column": 14, "rule": "small", "service": "s", "group": "one", "message": "small: one is small"},
-            {"code": "FL501", "severity": "note", "line": 10, "column": 29, "rule": "small", "service": "s", "group": "two", "message": "small: two is small"}], "suppressed": [
-            {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "one", "domains": ["/r/a"], "message": "'one' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"},
-            {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "two", "domains": ["/r/b"], "message": "'two' stops if az b fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"}], "services": [
-            {"name": "s", "groups": 2, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 0, "warnings": 0, "notes": 6, "suppressed": 2}}
     - run: check --format json groups.yaml
       exit: 0
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "groups.yaml", "diagnostics": [
-            {"code": "FL406", "severity": "note", "line": 2, "column": 12, "message": "r is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
-            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "s", "group": "one", "message": "'one' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
-            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "s", "group": "two", "message": "'two' has an even number of voters", "details": ["2 voters tolerate no more failures than 1"], "advice": []},
-            {"code": "FL414", "severity": "note", "line": 8, "column": 20, "message": "unused ignore comment: there is no FL401 on line 8", "hint": "remove FL401 from the comment"},
-            {"code": "FL501", "severity": "note", "line": 10, "column": 14, "rule": "small", "service": "s", "group": "one", "message": "small: one is small"},
-            {"code": "FL501", "severity": "note", "line": 10, "column": 29, "rule": "small", "service": "s", "group": "two", "message": "small: two is small"}], "suppressed": [
-            {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "one", "domains": ["/r/a"], "message": "'one' stops if az a fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"},
-            {"code": "FL201", "severity": "error", "line": 9, "column": 15, "service": "s", "group": "two", "domains": ["/r/b"], "message": "'two' stops if az b fails", "details": ["it has 1 of 2 replicas left, and needs 2 to write"], "reason": "two is enough here"}], "services": [
-            {"name": "s", "groups": 2, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 0, "warnings": 0, "notes": 6, "suppressed": 2}}
+      facts: |
+        files: file=groups.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=7 column=3 service=s group=one,two
+          diagnostics: code=FL414 severity=note line=8 column=20
+          diagnostics: code=FL501 severity=note line=10 column=14 rule=small service=s group=one
+          diagnostics: code=FL501 severity=note line=10 column=29 rule=small service=s group=two
+          suppressed: code=FL201 severity=error line=9 column=15 service=s group=one domains=/r/a reason="two is enough here"
+          suppressed: code=FL201 severity=error line=9 column=15 service=s group=two domains=/r/b reason="two is enough here"
+          services: name=s groups=2 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
 
 - name: check-sarif-fixes
   files:

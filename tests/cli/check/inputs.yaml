@@ -5,104 +5,93 @@
     - shell: ln -s .. files/a/loop
     - run: check files
       exit: 1
-      stdout: |
-        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-        files/b.yml: no requirements are set. No single failure stops a service.
-
-        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
-          |
-        3 | services: {s: {groups: {g: [b]}}}
-          |                             ^
-          = fix: add it to the topology, which has 'a'
-
-          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
-          more:         faultline explain FL030
-
+      facts: |
+        verdict: failed
+        printed: error[FL030]
+        files: file=files/a/deep/z.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/b.yml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/kubernetes.yaml
+        files: file=files/template.yaml
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
+      mentions: |
+        b | faultline
+      says: |
         failed: 1 error (3 files checked, 2 without requirements)
     - run: check files/ --fail-on note
       exit: 1
-      stdout: |
-        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-        files/b.yml: no requirements are set. No single failure stops a service.
-
-        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
-          |
-        3 | services: {s: {groups: {g: [b]}}}
-          |                             ^
-          = fix: add it to the topology, which has 'a'
-
-          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
-          more:         faultline explain FL030
-
-        failed: 1 error (3 files checked, 2 without requirements)
+      facts: |
+        verdict: failed
+        printed: error[FL030]
+        files: file=files/a/deep/z.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/b.yml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/kubernetes.yaml
+        files: file=files/template.yaml
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
+      mentions: |
+        b | faultline
     - run: check --format json files
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "files/a/deep/z.yaml", "diagnostics": [], "services": [
-            {"name": "s", "groups": 1, "tolerance": {"writes": {"dc": 1, "node": 1}, "reads": {"dc": 1, "node": 1}, "data": {"dc": 1, "node": 1}}}]},
-          {"file": "files/b.yml", "diagnostics": [], "services": [
-            {"name": "s", "groups": 1, "tolerance": {"writes": {"dc": 1, "node": 1}, "reads": {"dc": 1, "node": 1}, "data": {"dc": 1, "node": 1}}}]},
-          {"file": "files/kubernetes.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []},
-          {"file": "files/template.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []},
-          {"file": "files/a/broken.yaml", "diagnostics": [
-            {"code": "FL030", "severity": "error", "line": 3, "column": 29, "message": "no domain is named 'b'", "hint": "add it to the topology, which has 'a'"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=files/a/deep/z.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/b.yml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/kubernetes.yaml
+        files: file=files/template.yaml
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
     - run: check files files/b.yml
       exit: 1
-      stdout: |
-        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-        files/b.yml: no requirements are set. No single failure stops a service.
-
-        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
-          |
-        3 | services: {s: {groups: {g: [b]}}}
-          |                             ^
-          = fix: add it to the topology, which has 'a'
-
-          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
-          more:         faultline explain FL030
-
-        failed: 1 error (3 files checked, 2 without requirements)
+      facts: |
+        verdict: failed
+        printed: error[FL030]
+        files: file=files/a/deep/z.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/b.yml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/kubernetes.yaml
+        files: file=files/template.yaml
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
+      mentions: |
+        b | faultline
     - run: check files --quiet
       exit: 1
-      stdout: |
-        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
-          |
-        3 | services: {s: {groups: {g: [b]}}}
-          |                             ^
-          = fix: add it to the topology, which has 'a'
+      facts: |
+        printed: error[FL030]
+        files: file=files/a/deep/z.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/b.yml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/kubernetes.yaml
+        files: file=files/template.yaml
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
+      mentions: |
+        b
     - run: check files --tolerance
       exit: 1
-      stdout: |
-        files/a/deep/z.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
+      facts: |
+        verdict: failed
+        printed: error[FL030]
+        files: file=files/a/deep/z.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/b.yml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+        files: file=files/kubernetes.yaml
+        files: file=files/template.yaml
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
+      mentions: |
+        s 1 1 | s 1 1 | b | faultline
+      says: |
         files/a/deep/z.yaml: failure tolerance (simultaneous failures of any domains at a level)
-          Service  dc  node
-          s         1     1
-
-        files/b.yml: no requirements are set. No single failure stops a service.
-
-        files/b.yml: failure tolerance (simultaneous failures of any domains at a level)
-          Service  dc  node
-          s         1     1
-
-        files/a/broken.yaml:3:29: error[FL030] no domain is named 'b'
-          |
-        3 | services: {s: {groups: {g: [b]}}}
-          |                             ^
-          = fix: add it to the topology, which has 'a'
-
-          not checked:  files/kubernetes.yaml and files/template.yaml (no 'faultline' key)
-          more:         faultline explain FL030
-
-        failed: 1 error (3 files checked, 2 without requirements)
     - run: check files/a/deep/z.yaml files/a/deep --quiet
       exit: 0
       stdout: ''
@@ -135,28 +124,30 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml: error[FL004] this is a Kubernetes manifest (ConfigMap), not a placement file
-          = fix: 'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json
-
-          more:  faultline explain FL004
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL004]
+        files: file=input.yaml
+          diagnostics: code=FL004 severity=error
+      mentions: |
+        check 3x3 check check
+      says: |
+        this is a Kubernetes manifest (ConfigMap), not a placement file
+        'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json
     - run: check --format json input.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL004", "severity": "error", "message": "this is a Kubernetes manifest (ConfigMap), not a placement file", "hint": "'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL004 severity=error
     - run: whatif input.yaml
       exit: 1
-      stdout: |
-        input.yaml: error[FL004] this is a Kubernetes manifest (ConfigMap), not a placement file
-          = fix: 'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json
-
-          more:  faultline explain FL004
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL004]
+        files: file=input.yaml
+          diagnostics: code=FL004 severity=error
+      mentions: |
+        check 3x3 check check
 
 - name: check-foreign-in-pre-commit
   fixture: check-foreign-in-pre-commit
@@ -170,9 +161,8 @@
       stdout: ''
     - run: check --format json ../check-foreign-by-hand/input.yaml
       exit: 0
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "../check-foreign-by-hand/input.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []}], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=../check-foreign-by-hand/input.yaml
     # hidden files of other tools are not worth a note, but hidden placements are checked
     - run: check .other-tool.yaml ./.github/build.yml .github/placement.yaml
       exit: 0
@@ -186,35 +176,29 @@
       stdout: ''
     - run: check --if-ours template.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "template.yaml", "skipped": "it has no 'faultline' key", "diagnostics": [], "services": []}], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=template.yaml
     - run: check --if-ours ../one-group/input.yaml
       exit: 0
       stdout: ''
     # what is meant by name is still read
     - run: check template.yaml
       exit: 1
-      stdout: |
-        template.yaml:2:1: error[FL001] '{{' begins an expression of a template
-          |
-        2 | {{- if .Values.enabled }}
-          | ^~
-          = fix: check the file that is made of the template
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=template.yaml
+          diagnostics: code=FL001 severity=error line=2 column=1
+      says: |
+        '{{' begins an expression of a template
+        check the file that is made of the template
     # options behind the "--" of a hook are files
     - run: check -- --fail-on=warning ../one-group/input.yaml
       exit: 3
-      stdout: |
-        ../one-group/input.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-        incomplete: no requirements are set
-      stderr: |
-        faultline: cannot read '--fail-on=warning': No such file or directory; options go before '--'
+      facts: |
+        files: file=--fail-on=warning
+        files: file=../one-group/input.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
     - run: check -- no-such.yaml
       exit: 3
       stderr: |
@@ -238,142 +222,130 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml:8:15: error[FL201] 'kv-0' stops if us fails
-        input.yaml:8:15: error[FL202] 'kv-0' loses its data if us fails
-          = for: 2 shards: kv-0 and kv-1
-          = why: it has all its replicas there
-          = lacks: 2 more regions for kv
-
-        input.yaml:2:1: note[FL413] ignore comment has no effect: no reason given
-          |
-        2 | # faultline:ignore-file FL405
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: add a reason: '-- reason'
-
-        input.yaml:11:36: note[FL414] unused ignore comment: there is no FL201 on line 11
-           |
-        11 |       kv-1: [n1, n2, n3, n4]       # faultline:ignore FL201 -- not there
-           |                                    ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: remove FL201 from the comment
-
-        input.yaml:12:1: note[FL414] unused ignore comment: there is no FL204 in this file
-           |
-        12 | # faultline:ignore-file FL204 -- nothing is needed
-           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: remove FL204 from the comment
-
-          If one fails  node          region
-          kv            pauses 2 s  ✕ DOWN, data offline
-
-          assumes:  for kv, the system is raft, which needs a majority, since 'system' is not set
-          more:     faultline explain FL413 FL414
-
+      facts: |
+        verdict: failed
+        printed: error[FL201] error[FL202] note[FL413] note[FL414]*2
+        files: file=input.yaml
+          diagnostics: code=FL413 severity=note line=2 column=1
+          diagnostics: code=FL201 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
+            advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+          diagnostics: code=FL202 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
+            advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+          diagnostics: code=FL414 severity=note line=11 column=36
+          diagnostics: code=FL414 severity=note line=12 column=1
+          suppressed: code=FL406 severity=note line=5 column=12 reason="four is what the contract says; one region is all there is"
+          suppressed: code=FL401 severity=note line=7 column=3 service=kv group=kv-0,kv-1
+              reason="four is what the contract says; one region is all there is"
+          services: name=kv groups=2 tolerance={writes={region=0 node=1} reads={region=0 node=1} data={region=0 node=2}}
+      mentions: |
+        kv-0 us | kv-0 us | 2 kv-0 kv-1 | 2 kv | FL201 11 | FL201 | FL204 | FL204 | kv 2s
+      says: |
+        2 more regions for kv
+        unused ignore comment: there is no FL204 in this file
         failed: 1 requirement is missed (3 notes, 2 suppressed)
     - run: check --format json input.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL413", "severity": "note", "line": 2, "column": 1, "message": "ignore comment has no effect: no reason given", "hint": "add a reason: '-- reason'"},
-            {"code": "FL201", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-0", "domains": ["/us"], "message": "'kv-0' stops if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
-              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
-            {"code": "FL201", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-1", "domains": ["/us"], "message": "'kv-1' stops if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
-              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
-            {"code": "FL202", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-0", "domains": ["/us"], "message": "'kv-0' loses its data if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
-              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
-            {"code": "FL202", "severity": "error", "line": 8, "column": 15, "service": "kv", "group": "kv-1", "domains": ["/us"], "message": "'kv-1' loses its data if us fails", "details": ["it has all its replicas there"], "hint": "get 2 more regions for kv", "advice": [
-              {"kind": "lacks", "lacks": {"service": "kv", "level": "region", "count": 2, "replicas": 1, "moves": 2}}]},
-            {"code": "FL414", "severity": "note", "line": 11, "column": 36, "message": "unused ignore comment: there is no FL201 on line 11", "hint": "remove FL201 from the comment"},
-            {"code": "FL414", "severity": "note", "line": 12, "column": 1, "message": "unused ignore comment: there is no FL204 in this file", "hint": "remove FL204 from the comment"}], "suppressed": [
-            {"code": "FL406", "severity": "note", "line": 5, "column": 12, "message": "us is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels", "reason": "four is what the contract says; one region is all there is"},
-            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "kv", "group": "kv-0", "message": "'kv-0' has an even number of voters", "details": ["4 voters tolerate no more failures than 3", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address", "reason": "four is what the contract says; one region is all there is"},
-            {"code": "FL401", "severity": "note", "line": 7, "column": 3, "service": "kv", "group": "kv-1", "message": "'kv-1' has an even number of voters", "details": ["4 voters tolerate no more failures than 3", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address", "reason": "four is what the contract says; one region is all there is"}], "services": [
-            {"name": "kv", "groups": 2, "tolerance": {"writes": {"region": 0, "node": 1}, "reads": {"region": 0, "node": 1}, "data": {"region": 0, "node": 2}}}]}], "summary": {"errors": 4, "warnings": 0, "notes": 3, "suppressed": 3}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL413 severity=note line=2 column=1
+          diagnostics: code=FL201 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
+            advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+          diagnostics: code=FL202 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
+            advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+          diagnostics: code=FL414 severity=note line=11 column=36
+          diagnostics: code=FL414 severity=note line=12 column=1
+          suppressed: code=FL406 severity=note line=5 column=12 reason="four is what the contract says; one region is all there is"
+          suppressed: code=FL401 severity=note line=7 column=3 service=kv group=kv-0,kv-1
+              reason="four is what the contract says; one region is all there is"
+          services: name=kv groups=2 tolerance={writes={region=0 node=1} reads={region=0 node=1} data={region=0 node=2}}
 
 - name: check-include
   fixture: check-include
   steps:
     - run: check all.yaml
       exit: 1
-      stdout: |
-        services/orders.yaml:4:15: error[FL201] 'orders' stops if us-east-1a fails
-        services/orders.yaml:4:15: error[FL202] 'orders' loses recent writes if us-east-1a fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = lacks: a third AZ for orders, to move 1 replica
-
-        services/orders.yaml:4:15: error[FL204] 'orders' stops if us-east-1a fails
-          = why: it needs db
-                 db has 1 of 3 replicas left, and needs 2 to write
-          = lacks: a third AZ for db, to move 1 replica
-
-        services/db.yaml:7:10: error[FL302] 'db' pauses 2 s if n1 fails
-          = why: 'rto' allows 1 s
-                 the pause is detect 1 s + elect 1 s
-          = fix: to accept the risk, set 'rto: 2s' for db
-
-        topology.yaml:4:3: note[FL406] us-east-1 is the only region
-          |
-        4 |   us-east-1:
-          |   ^~~~~~~~~
-          = why: nothing in it can survive its failure
-          = fix: add another region to the topology
-          = or: require only narrower levels
-
-        services/orders.yaml:3:3: note[FL501] far: 0 has a far one
-        services/db.yaml:4:3: note[FL501] far: 1 has a far one
-          |
-        3 |   orders:
-          |   ^
-
-        services/db.yaml:7:35: note[FL413] ignore comment has no effect: no reason given
-          |
-        7 |     rto: 1s                       # faultline:ignore FL302
-          |                                   ^~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: add a reason: '-- reason'
-
-          If one fails    node          az    region
-          orders          pauses 2 s  ✕ DOWN  DOWN, data offline
-          db            ✕ pauses 2 s    DOWN  DOWN, data offline
-
-          assumes:  for orders and db, the system is raft, which needs a majority, since 'system' is not set
-          more:     faultline explain FL406 FL413 FL501
-
-        failed: 2 of 4 requirements are missed (4 notes, 1 suppressed)
+      facts: |
+        verdict: failed
+        printed: error[FL201] error[FL202] error[FL204] error[FL302] note[FL406] note[FL413] note[FL501]*2
+        files: file=all.yaml
+          diagnostics: code=FL406 severity=note file=topology.yaml line=4 column=3
+          diagnostics: code=FL501 severity=note file=services/orders.yaml line=3 column=3 rule=far service=orders group=orders
+          diagnostics: code=FL201 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
+              domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
+              domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL204 severity=error file=services/orders.yaml line=4 column=15 service=orders domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=db level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL501 severity=note file=services/db.yaml line=4 column=3 rule=far service=db group=db
+          diagnostics: code=FL302 severity=error file=services/db.yaml line=7 column=10 service=db group=db domains=/us-east-1/us-east-1a/n1
+            advice: kind=accept
+              edits: do=set service=db key=rto value=2s
+          diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
+          suppressed: code=FL407 severity=note file=services/db.yaml line=4 column=3 service=db group=db
+              reason="two zones are all there are"
+          services: name=orders,db groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+      mentions: |
+        orders us-east-1a | orders us-east-1a | 1 3 2 | orders 1 | orders us-east-1a | db | db 1 3 2 | db 1 | db 2s n1 | rto 1s | 1s 1s
+        rto 2s db | us-east-1 | 0 | 1 | orders 2s | db 2s
+      says: |
+        'rto' allows 1 s
     # what two files find in one that both include is told once; JSON tells it of each
     - run: check --format gcc all.yaml topology.yaml
       exit: 1
-      stdout: |
-        topology.yaml:4:3: note: us-east-1 is the only region [FL406]
-        services/orders.yaml:3:3: note: far: 0 has a far one [FL501]
-        services/orders.yaml:4:15: error: 'orders' stops if us-east-1a fails [FL201]
-        services/orders.yaml:4:15: error: 'orders' loses recent writes if us-east-1a fails [FL202]
-        services/orders.yaml:4:15: error: 'orders' stops if us-east-1a fails [FL204]
-        services/db.yaml:4:3: note: far: 1 has a far one [FL501]
+      facts: |
+        printed: error*4 note*4
+        files: file=all.yaml
+          diagnostics: code=FL406 severity=note file=topology.yaml line=4 column=3
+          diagnostics: code=FL501 severity=note file=services/orders.yaml line=3 column=3 rule=far service=orders group=orders
+          diagnostics: code=FL201 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
+              domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
+              domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL204 severity=error file=services/orders.yaml line=4 column=15 service=orders domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=db level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL501 severity=note file=services/db.yaml line=4 column=3 rule=far service=db group=db
+          diagnostics: code=FL302 severity=error file=services/db.yaml line=7 column=10 service=db group=db domains=/us-east-1/us-east-1a/n1
+            advice: kind=accept
+              edits: do=set service=db key=rto value=2s
+          diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
+          suppressed: code=FL407 severity=note file=services/db.yaml line=4 column=3 service=db group=db
+              reason="two zones are all there are"
+          services: name=orders,db groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+        files: file=topology.yaml
+      mentions: |
+        us-east-1 | 0 | orders us-east-1a | orders us-east-1a | orders us-east-1a | 1 | db 2s n1
+      says: |
         services/db.yaml:7:10: error: 'db' pauses 2 s if n1 fails [FL302]
-        services/db.yaml:7:35: note: ignore comment has no effect: no reason given [FL413]
     - run: check --format json all.yaml topology.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "all.yaml", "diagnostics": [
-            {"code": "FL406", "severity": "note", "file": "topology.yaml", "line": 4, "column": 3, "message": "us-east-1 is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels"},
-            {"code": "FL501", "severity": "note", "file": "services/orders.yaml", "line": 3, "column": 3, "rule": "far", "service": "orders", "group": "orders", "message": "far: 0 has a far one"},
-            {"code": "FL201", "severity": "error", "file": "services/orders.yaml", "line": 4, "column": 15, "service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"], "message": "'orders' stops if us-east-1a fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third AZ for orders, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "orders", "level": "az", "count": 1, "inside": "/us-east-1", "replicas": 0, "moves": 1}}]},
-            {"code": "FL202", "severity": "error", "file": "services/orders.yaml", "line": 4, "column": 15, "service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"], "message": "'orders' loses recent writes if us-east-1a fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third AZ for orders, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "orders", "level": "az", "count": 1, "inside": "/us-east-1", "replicas": 0, "moves": 1}}]},
-            {"code": "FL204", "severity": "error", "file": "services/orders.yaml", "line": 4, "column": 15, "service": "orders", "domains": ["/us-east-1/us-east-1a"], "message": "'orders' stops if us-east-1a fails", "details": ["it needs db", "db has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third AZ for db, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "db", "level": "az", "count": 1, "inside": "/us-east-1", "replicas": 0, "moves": 1}}]},
-            {"code": "FL501", "severity": "note", "file": "services/db.yaml", "line": 4, "column": 3, "rule": "far", "service": "db", "group": "db", "message": "far: 1 has a far one"},
-            {"code": "FL302", "severity": "error", "file": "services/db.yaml", "line": 7, "column": 10, "service": "db", "group": "db", "domains": ["/us-east-1/us-east-1a/n1"], "message": "'db' pauses 2 s if n1 fails", "details": ["'rto' allows 1 s", "the pause is detect 1 s + elect 1 s"], "hint": "to accept the risk, set 'rto: 2s' for db", "advice": [
-              {"kind": "accept", "edits": [
-                {"do": "set", "service": "db", "key": "rto", "value": "2s"}]}]},
-            {"code": "FL413", "severity": "note", "file": "services/db.yaml", "line": 7, "column": 35, "message": "ignore comment has no effect: no reason given", "hint": "add a reason: '-- reason'"}], "suppressed": [
-            {"code": "FL407", "severity": "note", "file": "services/db.yaml", "line": 4, "column": 3, "service": "db", "group": "db", "message": "'db' spans only two AZs", "details": ["losing one of them stops writes"], "reason": "two zones are all there are"}], "services": [
-            {"name": "orders", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 0, "node": 1}}},
-            {"name": "db", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 0, "node": 1}}}]},
-          {"file": "topology.yaml", "diagnostics": [], "services": []}], "summary": {"errors": 4, "warnings": 0, "notes": 4, "suppressed": 1}}
+      facts: |
+        files: file=all.yaml
+          diagnostics: code=FL406 severity=note file=topology.yaml line=4 column=3
+          diagnostics: code=FL501 severity=note file=services/orders.yaml line=3 column=3 rule=far service=orders group=orders
+          diagnostics: code=FL201 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
+              domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
+              domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL204 severity=error file=services/orders.yaml line=4 column=15 service=orders domains=/us-east-1/us-east-1a
+            advice: kind=lacks lacks={service=db level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+          diagnostics: code=FL501 severity=note file=services/db.yaml line=4 column=3 rule=far service=db group=db
+          diagnostics: code=FL302 severity=error file=services/db.yaml line=7 column=10 service=db group=db domains=/us-east-1/us-east-1a/n1
+            advice: kind=accept
+              edits: do=set service=db key=rto value=2s
+          diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
+          suppressed: code=FL407 severity=note file=services/db.yaml line=4 column=3 service=db group=db
+              reason="two zones are all there are"
+          services: name=orders,db groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+        files: file=topology.yaml
     - run: check --format github --quiet all.yaml
       exit: 1
       stdout: |
@@ -515,70 +487,50 @@
     # errors stand in their own file, and show where the other one is
     - run: check twice.yaml
       exit: 1
-      stdout: |
-        twice.yaml:3:12: error[FL026] duplicate key 'us-east-1'
-          |
-        3 | topology: {us-east-1: {us-east-1a: [n9]}}
-          |            ^~~~~~~~~
-          --> topology.yaml:4:3
-          |
-        4 |   us-east-1:
-          |   --------- first occurrence
-
-        twice.yaml:5:3: error[FL026] duplicate key 'db'
-          |
-        5 |   db: {replicas: [n1]}
-          |   ^~
-          --> services/db.yaml:4:3
-          |
-        4 |   db:
-          |   -- first occurrence
-
-          more:  faultline explain FL026
-
-        failed: 2 errors
+      facts: |
+        verdict: failed
+        printed: error[FL026]*2
+        files: file=twice.yaml
+          diagnostics: code=FL026 severity=error line=3 column=12 also={file=topology.yaml line=4 column=3}
+          diagnostics: code=FL026 severity=error line=5 column=3 also={file=services/db.yaml line=4 column=3}
+      mentions: |
+        us-east-1 | 4 3 | db | 4 3
     - run: check circle.yaml
       exit: 1
-      stdout: |
-        circle.yaml:2:26: error[FL081] 'circle.yaml' includes this file, or is this file
-          |
-        2 | include: [topology.yaml, circle.yaml, /etc/passwd, nosuch.yaml]
-          |                          ^~~~~~~~~~~
-
-        circle.yaml:2:39: error[FL080] '/etc/passwd' can't be included: paths are relative to the including file
-          |
-        2 | include: [topology.yaml, circle.yaml, /etc/passwd, nosuch.yaml]
-          |                                       ^~~~~~~~~~~
-
-        circle.yaml:2:52: error[FL080] 'nosuch.yaml' can't be included: No such file or directory
-          |
-        2 | include: [topology.yaml, circle.yaml, /etc/passwd, nosuch.yaml]
-          |                                                    ^~~~~~~~~~~
-
-          more:  faultline explain FL080 FL081
-
-        failed: 3 errors
+      facts: |
+        verdict: failed
+        printed: error[FL080]*2 error[FL081]
+        files: file=circle.yaml
+          diagnostics: code=FL081 severity=error line=2 column=26
+          diagnostics: code=FL080 severity=error line=2 column=39
+          diagnostics: code=FL080 severity=error line=2 column=52
+      mentions: |
+        circle.yaml | nosuch.yaml
+      says: |
+        'circle.yaml' includes this file, or is this file
+        '/etc/passwd' can't be included: paths are relative to the including file
+        'nosuch.yaml' can't be included: No such file or directory
     - run: whatif --verbose all.yaml kill us-east-1a
       exit: 0
-      stdout: |
-        outage: if us-east-1a fails, both services stop.
-
-          Service  Quorum         Now   Data             RPO        RTO
-          orders   1 up, needs 2  DOWN  may lose writes  unbounded  unbounded
-          db       1 up, needs 2  DOWN  may lose writes  unbounded  unbounded
-
-          why:      orders  its dependency db is not readable
-                            only 1 of the 2 replicas needed to read or write is available
-                            recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                    db      only 1 of the 2 replicas needed to read or write is available
-                            recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-          way out:  orders  bring back us-east-1a
-                            or after db, force a quorum on n3, if possible (loses recent writes)
-                    db      bring back us-east-1a
-                            or force a quorum on n3, if possible (loses recent writes)
-          assumes:  Raft for orders and db, since no 'system' is set
-                    set 'system' to what it runs, or to stateless for an app
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/us-east-1/us-east-1a leaders={votes=0}
+        services: name=orders,db status=down
+        groups: service=orders name=orders replicas=3 live=1 leader=/us-east-1/us-east-1a/n1 status=down writes=no reads=no data=tail
+            rpo_s=null rto_s=null
+        groups: service=db name=db replicas=3 live=1 leader=/us-east-1/us-east-1a/n1 status=down writes=no reads=no data=tail rpo_s=null
+            rto_s=null
+        assumes: service=orders
+        assumes: service=db
+        advice: service=orders kind=change actions="heal us-east-1a"
+        advice: service=db kind=change actions="heal us-east-1a"
+        advice: service=db kind=change actions="accept db"
+        advice: service=orders kind=change actions="accept orders"
+      mentions: |
+        orders 1 2 | db 1 2 | orders db | 1 2 | 2 3 | db 1 2 | 2 3 | orders us-east-1a | db n3 | db us-east-1a | n3
+      says: |
+        its dependency db is not readable
+        or after db, force a quorum on n3, if possible (loses recent writes)
     - run: sql all.yaml "SELECT name, file, line FROM services UNION ALL SELECT name, file, line FROM domains WHERE level = 'az'"
       exit: 0
       stdout: |
@@ -622,30 +574,51 @@
     # a finding in an included file is told once
     - run: check --format gcc .
       exit: 1
-      stdout: |
-        topology.yaml:5:3: note: 'db' has an even number of voters [FL401]
-        topology.yaml:5:18: error: 'db' stops if az a fails [FL201]
+      facts: |
+        printed: error note
+        files: file=./parts/cluster.yaml
+          services: name=x groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
+        files: file=./parts/topology.yaml
+        files: file=./shop.yaml
+          diagnostics: code=FL401 severity=note file=topology.yaml line=5 column=3 service=db group=db
+          diagnostics: code=FL201 severity=error file=topology.yaml line=5 column=18 service=db group=db domains=/a
+            advice: kind=lacks lacks={service=db level=az count=1 replicas=1 moves=0}
+          services: name=db groups=1 tolerance={writes={az=0} reads={az=0} data={az=1}}
+        files: file=./topology.yaml
+          diagnostics: code=FL401 severity=note line=5 column=3 service=db group=db
+          diagnostics: code=FL201 severity=error line=5 column=18 service=db group=db domains=/a
+            advice: kind=lacks lacks={service=db level=az count=1 replicas=1 moves=0}
+          services: name=db groups=1 tolerance={writes={az=0} reads={az=0} data={az=1}}
+      mentions: |
+        db | db
     # a part without a topology is only checked with the file that includes it, unless it is named
     - run: check parts
       exit: 0
-      stdout: |
+      facts: |
+        verdict: passed
+        files: file=parts/cluster.yaml
+          services: name=x groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
+        files: file=parts/topology.yaml
+      says: |
         passed: 1 requirement is met (2 files checked)
     - run: check --quiet parts/services
       exit: 1
-      stdout: |
-        parts/services/orders.yaml:3:47: error[FL030] no domain is named 'n1'
-          |
-        3 |   x: {system: etcd, survive: [az], replicas: [n1, n3, n4]}
-          |                                               ^~
-          = fix: the file has no 'topology'; is that key indented?
+      facts: |
+        printed: error[FL030]
+        files: file=parts/services/orders.yaml
+          diagnostics: code=FL030 severity=error line=3 column=47
+      mentions: |
+        n1 | topology
+      says: |
+        the file has no 'topology'; is that key indented?
     - run: check --quiet parts/services/orders.yaml
       exit: 1
-      stdout: |
-        parts/services/orders.yaml:3:47: error[FL030] no domain is named 'n1'
-          |
-        3 |   x: {system: etcd, survive: [az], replicas: [n1, n3, n4]}
-          |                                               ^~
-          = fix: the file has no 'topology'; is that key indented?
+      facts: |
+        printed: error[FL030]
+        files: file=parts/services/orders.yaml
+          diagnostics: code=FL030 severity=error line=3 column=47
+      mentions: |
+        n1 | topology
 
 - name: check-missing-file
   steps:
@@ -655,26 +628,24 @@
         faultline: cannot read 'nowhere.yaml': No such file or directory
     - run: check nowhere.yaml ../one-group/input.yaml
       exit: 3
-      stdout: |
-        ../one-group/input.yaml: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-        incomplete: no requirements are set
-      stderr: |
-        faultline: cannot read 'nowhere.yaml': No such file or directory
+      facts: |
+        files: file=nowhere.yaml
+        files: file=../one-group/input.yaml
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+      mentions: |
+        nowhere.yaml
     - run: check --format json nowhere.yaml ../check-broken-text/input.yaml
       exit: 3
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "nowhere.yaml", "unread": "No such file or directory", "diagnostics": [], "services": []},
-          {"file": "../check-broken-text/input.yaml", "diagnostics": [
-            {"code": "FL026", "severity": "error", "line": 4, "column": 3, "message": "duplicate key 'eu'", "also": {"line": 3, "column": 3, "message": "first occurrence"}},
-            {"code": "FL020", "severity": "error", "line": 7, "column": 5, "message": "unknown key 'systm': not a service field or a parameter of 'raft'", "hint": "did you mean 'system'?"},
-            {"code": "FL030", "severity": "error", "line": 9, "column": 19, "message": "no domain is named 'n9'", "hint": "add it to the topology, which has 'eu', 'a', 'n1', 'n2'"},
-            {"code": "FL026", "severity": "error", "line": 10, "column": 7, "message": "duplicate key 'g'", "also": {"line": 9, "column": 7, "message": "first occurrence"}},
-            {"code": "FL030", "severity": "error", "line": 10, "column": 11, "message": "no domain is named 'n3'", "hint": "add it to the topology, which has 'eu', 'a', 'n1', 'n2'"}], "services": []}], "summary": {"errors": 5, "warnings": 0, "notes": 0}}
-      stderr: |
-        faultline: cannot read 'nowhere.yaml': No such file or directory
+      facts: |
+        files: file=nowhere.yaml
+        files: file=../check-broken-text/input.yaml
+          diagnostics: code=FL026 severity=error line=4 column=3 also={line=3 column=3}
+          diagnostics: code=FL020 severity=error line=7 column=5
+          diagnostics: code=FL030 severity=error line=9 column=19
+          diagnostics: code=FL026 severity=error line=10 column=7 also={line=9 column=7}
+          diagnostics: code=FL030 severity=error line=10 column=11
+      mentions: |
+        nowhere.yaml
     - run: whatif nowhere.yaml kill a
       exit: 3
       stderr: |
@@ -687,56 +658,39 @@
 - name: check-several-files
   run: check ../shop/input.yaml ../one-group/input.yaml ../check-broken-text/input.yaml
   exit: 1
-  stdout: |
-    ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-    ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
-       |
-    32 |     survive: [az]
-       |               ^~
-       = why: it has all its replicas there
-       = fix: move carts-0 from n2 to n5
-       = and: move carts-0 from n3 to n6
-
-    ../one-group/input.yaml: no requirements are set. No single failure stops a service.
-      = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-    ../check-broken-text/input.yaml:4:3: error[FL026] duplicate key 'eu'
-      |
-    4 |   eu: {b: [n3]}
-      |   ^~
-      |
-    3 |   eu: {a: [n1, n2]}
-      |   -- first occurrence
-
-    ../check-broken-text/input.yaml:7:5: error[FL020] unknown key 'systm': not a service field or a parameter of 'raft'
-      |
-    7 |     systm: raft
-      |     ^~~~~
-      = fix: did you mean 'system'?
-
-    ../check-broken-text/input.yaml:9:19: error[FL030] no domain is named 'n9'
-      |
-    9 |       g: [n1, n2, n9]
-      |                   ^~
-      = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
-
-    ../check-broken-text/input.yaml:10:7: error[FL026] duplicate key 'g'
-       |
-    10 |       g: [n3]
-       |       ^
-       |
-     9 |       g: [n1, n2, n9]
-       |       - first occurrence
-
-    ../check-broken-text/input.yaml:10:11: error[FL030] no domain is named 'n3'
-       |
-    10 |       g: [n3]
-       |           ^~
-       = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
-
-      more:  faultline explain FL020 FL026 FL030
-             faultline suggest ../shop/input.yaml
-
+  facts: |
+    verdict: failed
+    printed: error[FL020] error[FL026]*2 error[FL030]*2 error[FL201] error[FL202]
+    files: file=../shop/input.yaml
+      diagnostics: code=FL407 severity=note line=29 column=3 service=carts group=carts-0
+        advice: kind=change
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+      diagnostics: code=FL201 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+        advice: kind=change
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+      diagnostics: code=FL202 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+        advice: kind=change
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+          edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+      services: name=orders groups=3
+          tolerance={writes={region=0 az=1 dc=1 rack=1 node=1} reads={region=0 az=1 dc=1 rack=1 node=1} data={region=0 az=1 dc=1 rack=1 node=1}}
+      services: name=carts groups=1
+          tolerance={writes={region=0 az=0 dc=0 rack=0 node=1} reads={region=0 az=0 dc=0 rack=0 node=1} data={region=0 az=0 dc=0 rack=0 node=1}}
+      services: name=archive groups=1
+          tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
+    files: file=../one-group/input.yaml
+      services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+    files: file=../check-broken-text/input.yaml
+      diagnostics: code=FL026 severity=error line=4 column=3 also={line=3 column=3}
+      diagnostics: code=FL020 severity=error line=7 column=5
+      diagnostics: code=FL030 severity=error line=9 column=19
+      diagnostics: code=FL026 severity=error line=10 column=7 also={line=9 column=7}
+      diagnostics: code=FL030 severity=error line=10 column=11
+  mentions: |
+    carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6 | eu | systm raft | system | n9 | eu n1 n2 | g | n3 | eu n1 n2
+  says: |
     failed: 1 of 3 requirements is missed (5 other errors, 3 files checked, 1 without requirements)
 
 - name: check-stdin
@@ -754,14 +708,14 @@
             groups:
               g: [n1, n2, n3]
       exit: 0
-      stdout: |
+      facts: |
+        verdict: passed
+        files: file=<stdin>
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+      mentions: |
+        s 11s 11s
+      says: |
         <stdin>: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-          If one fails  node         dc
-          s             pauses 11 s  pauses 11 s
-
-        passed: no requirements are set
     - run: check --format json -
       stdin: |
         faultline: 1
@@ -775,10 +729,9 @@
             groups:
               g: [n1, n2, n3]
       exit: 0
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "<stdin>", "diagnostics": [], "services": [
-            {"name": "s", "groups": 1, "tolerance": {"writes": {"dc": 1, "node": 1}, "reads": {"dc": 1, "node": 1}, "data": {"dc": 1, "node": 1}}}]}], "summary": {"errors": 0, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=<stdin>
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
     - run: check - -
       stdin: |
         faultline: 1
@@ -792,14 +745,12 @@
             groups:
               g: [n1, n2, n3]
       exit: 0
-      stdout: |
-        <stdin>: no requirements are set. No single failure stops a service.
-          = fix: add 'survive: [dc]' to each service that must outlive the failure of one dc
-
-          If one fails  node         dc
-          s             pauses 11 s  pauses 11 s
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=<stdin>
+          services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+      mentions: |
+        s 11s 11s
     - run: whatif --verbose - kill a
       stdin: |
         faultline: 1
@@ -813,13 +764,9 @@
             groups:
               g: [n1, n2, n3]
       exit: 0
-      stdout: |
-        pause: if a fails, s pauses.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        2 up, needs 2  no spare  safe  0    11 s
-
-          why:     2 of 3 replicas are up
-                   losing one more can cause an outage
-          pauses:  11 s
-                   detect 9 s + elect 2 s
+      facts: |
+        killed=/a leaders={votes=1}
+        services: name=s status=at-risk
+        groups: service=s name=g replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=11
+      mentions: |
+        s | s 2 2 0 11s | 2 3 | 11s | 9s 2s

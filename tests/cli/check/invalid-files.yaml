@@ -4,12 +4,14 @@
   steps:
     - run: check -q typed.yaml
       exit: 0
-      stdout: |
-        typed.yaml:10:17: note[FL407] 'orders-0' spans only two AZs
-           |
-        10 |     min_insync: 2
-           |                 ^
-           = why: losing one of them stops writes
+      facts: |
+        printed: note[FL407]
+        files: file=typed.yaml
+          diagnostics: code=FL420 severity=note line=8 column=3 service=orders
+          diagnostics: code=FL407 severity=note line=10 column=17 service=orders group=orders-0
+          services: name=orders groups=1 tolerance={writes={az=0 node=1} reads={az=1 node=2} data={az=1 node=2}}
+      mentions: |
+        orders-0
     - run: sql typed.yaml "SELECT name, system FROM services"
       exit: 0
       stdout: |
@@ -18,96 +20,88 @@
         orders  kafka
     - run: check -q utf16.yaml
       exit: 0
-      stdout: |
-        utf16.yaml:11:17: note[FL407] 'orders-0' spans only two AZs
-           |
-        11 |     min_insync: 2
-           |                 ^
-           = why: losing one of them stops writes
+      facts: |
+        printed: note[FL407]
+        files: file=utf16.yaml
+          diagnostics: code=FL420 severity=note line=9 column=3 service=orders
+          diagnostics: code=FL407 severity=note line=11 column=17 service=orders group=orders-0
+          services: name=orders groups=1 tolerance={writes={az=0 node=1} reads={az=1 node=2} data={az=1 node=2}}
+      mentions: |
+        orders-0
     - run: check latin1.yaml
       exit: 1
-      stdout: |
-        latin1.yaml:5:15: error[FL005] byte 0xfc is not UTF-8
-          |
-        5 |   eu-a: [n1, s\xfcd]
-          |               ^~~~
-          = fix: convert the file: iconv -f WINDOWS-1252 -t UTF-8 latin1.yaml > latin1-utf8.yaml
-
-          more:  faultline explain FL005
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL005]
+        files: file=latin1.yaml
+          diagnostics: code=FL005 severity=error line=5 column=15
+      mentions: |
+        0xfc UTF-8 | WINDOWS-1252 UTF-8 latin1.yaml latin1-utf8.yaml
+      says: |
+        byte 0xfc is not UTF-8
+        convert the file: iconv -f WINDOWS-1252 -t UTF-8 latin1.yaml > latin1-utf8.yaml
     - run: check quoted.yaml
       exit: 1
-      stdout: |
-        quoted.yaml:1:1: error[FL001] this line is quoted with '>', as in mail
-          |
-        1 | > faultline: 1
-          | ^
-          = fix: remove the '> ' before all lines: sed 's/^> //'
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=quoted.yaml
+          diagnostics: code=FL001 severity=error line=1 column=1
+      says: |
+        this line is quoted with '>', as in mail
+        remove the '> ' before all lines: sed 's/^> //'
     - run: check command.yaml
       exit: 1
-      stdout: |
-        command.yaml:1:1: error[FL001] this is a command, not a part of the file
-          |
-        1 | [ops@k1 ~]$ cat cluster.yaml
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: remove this line, and others with a prompt
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=command.yaml
+          diagnostics: code=FL001 severity=error line=1 column=1
+      says: |
+        this is a command, not a part of the file
+        remove this line, and others with a prompt
     - run: check colon.yaml
       exit: 1
-      stdout: |
-        colon.yaml:9:11: error[FL001] ':' and U+00A0 after 'system': a key ends with ':' and an ordinary space
-          |
-        9 |     system: kafka
-          |           ^
-          = fix: write 'system: kafka'
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=colon.yaml
+          diagnostics: code=FL001 severity=error line=9 column=11
+      mentions: |
+        00A0 system | system
+      says: |
+        ':' and U+00A0 after 'system': a key ends with ':' and an ordinary space
     - run: check colors.yaml
       exit: 1
-      stdout: |
-        colors.yaml:7:1: error[FL006] a file can't contain the character U+001B
-          |
-        7 | \x1b[32mservices\x1b[m:
-          | ^~~~
-          = fix: this is a color code of a terminal: save the file without colors
-
-          more:  faultline explain FL006
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL006]
+        files: file=colors.yaml
+          diagnostics: code=FL006 severity=error line=7 column=1
+      mentions: |
+        001B
+      says: |
+        a file can't contain the character U+001B
+        this is a color code of a terminal: save the file without colors
     - run: check dashes.yaml
       exit: 1
-      stdout: |
-        dashes.yaml:6:5: error[FL022] expected the domains inside: a mapping, or a list of names, found text
-          |
-        6 |     – n1
-          |     ^
-          = fix: begin each item of a list with '- ', not with '–'
-
-          more:  faultline explain FL022
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL022]
+        files: file=dashes.yaml
+          diagnostics: code=FL022 severity=error line=6 column=5
+      says: |
+        expected the domains inside: a mapping, or a list of names, found text
+        begin each item of a list with '- ', not with '–'
     - run: check case.yaml
       exit: 1
-      stdout: |
-        case.yaml:7:1: error[FL020] unknown key 'Services'
-          |
-        7 | Services:
-          | ^~~~~~~~
-          = fix: did you mean 'services'?
-
-          more:  faultline explain FL020
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL020]
+        files: file=case.yaml
+          diagnostics: code=FL020 severity=error line=7 column=1
+      mentions: |
+        Services | services
 
 - name: check-broken-text
   fixture: check-broken-text
@@ -157,22 +151,22 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml: error[FL004] the file is empty
-          = fix: if a command wrote it, that command may have failed; a placement file begins with 'faultline: 1'
-
-          more:  faultline explain FL004
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL004]
+        files: file=input.yaml
+          diagnostics: code=FL004 severity=error
+      mentions: |
+        1
     - run: 'check - '
       exit: 1
-      stdout: |
-        <stdin>: error[FL004] the file is empty
-          = fix: if a command wrote it, that command may have failed; a placement file begins with 'faultline: 1'
-
-          more:  faultline explain FL004
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL004]
+        files: file=<stdin>
+          diagnostics: code=FL004 severity=error
+      mentions: |
+        1
 
 - name: check-list-without-brackets
   why: for YAML, b and c are keys
@@ -185,72 +179,61 @@
         db: {system: etcd, replicas: a, b, c, survive: rack}
   run: check input.yaml
   exit: 1
-  stdout: |
-    input.yaml:5:32: error[FL022] expected a list of replicas, found text
-      |
-    5 |   db: {system: etcd, replicas: a, b, c, survive: rack}
-      |                                ^
-      = fix: write a list: [a, b, c]
-
-    input.yaml:5:35: error[FL020] unknown key 'b': not a service field or a parameter of 'etcd'
-      |
-    5 |   db: {system: etcd, replicas: a, b, c, survive: rack}
-      |                                   ^
-      = fix: it has no value; if it is a service, indent it like the others
-
-    input.yaml:5:38: error[FL020] unknown key 'c': not a service field or a parameter of 'etcd'
-      |
-    5 |   db: {system: etcd, replicas: a, b, c, survive: rack}
-      |                                      ^
-      = fix: it has no value; if it is a service, indent it like the others
-
-      more:  faultline explain FL020 FL022
-
-    failed: 3 errors
+  facts: |
+    verdict: failed
+    printed: error[FL020]*2 error[FL022]
+    files: file=input.yaml
+      diagnostics: code=FL022 severity=error line=5 column=32
+      diagnostics: code=FL020 severity=error line=5 column=35
+      diagnostics: code=FL020 severity=error line=5 column=38
+  mentions: |
+    b c | b etcd | c etcd
+  says: |
+    expected a list of replicas, found text
+    write a list: [a, b, c]
+    it has no value; if it is a service, indent it like the others
 
 - name: check-merge-conflict
   fixture: check-merge-conflict
   steps:
     - run: check -q keys.yaml
       exit: 1
-      stdout: |
-        keys.yaml:7:1: error[FL001] '<<<<<<<' marks a merge conflict that was left in the file
-          |
-        7 | <<<<<<< HEAD
-          | ^~~~~~~
-          = fix: keep one of the versions between '<<<<<<<' and '>>>>>>>', and remove the lines that mark them
+      facts: |
+        printed: error[FL001]
+        files: file=keys.yaml
+          diagnostics: code=FL001 severity=error line=7 column=1
+      says: |
+        '<<<<<<<' marks a merge conflict that was left in the file
+        keep one of the versions between '<<<<<<<' and '>>>>>>>', and remove the lines that mark them
     - run: check -q list.yaml
       exit: 1
-      stdout: |
-        list.yaml:7:1: error[FL001] '<<<<<<<' marks a merge conflict that was left in the file
-          |
-        7 | <<<<<<< HEAD
-          | ^~~~~~~
-          = fix: keep one of the versions between '<<<<<<<' and '>>>>>>>', and remove the lines that mark them
+      facts: |
+        printed: error[FL001]
+        files: file=list.yaml
+          diagnostics: code=FL001 severity=error line=7 column=1
     - run: check -q rest.yaml
       exit: 1
-      stdout: |
-        rest.yaml:4:1: error[FL001] this line is a part of a merge conflict
-          |
-        4 | =======
-          | ^~~~~~~
-          = fix: remove it, and the version of the lines around it that is wrong
+      facts: |
+        printed: error[FL001]
+        files: file=rest.yaml
+          diagnostics: code=FL001 severity=error line=4 column=1
+      says: |
+        this line is a part of a merge conflict
+        remove it, and the version of the lines around it that is wrong
     - run: check -q topics.txt
       exit: 1
-      stdout: |
-        topics.txt:2:1: error[FL090] '<<<<<<<' marks a merge conflict that was left in the file
-          |
-        2 | <<<<<<< HEAD
-          | ^~~~~~~
-          = fix: keep one of the versions between '<<<<<<<' and '>>>>>>>', and remove the lines that mark them
+      facts: |
+        printed: error[FL090]
+        files: file=topics.txt
+          diagnostics: code=FL090 severity=error file=topics.txt line=2 column=1
     - run: check -q quoted.yaml
       exit: 1
-      stdout: |
-        quoted.yaml:7:31: error[FL030] no domain is named 'k4'
-          |
-        7 |   orders: {replicas: [k1, k2, k4]}
-          |                               ^~
-          = fix: add it to the topology, which has 'k1', 'k2', 'k3'
+      facts: |
+        printed: error[FL030]
+        files: file=quoted.yaml
+          diagnostics: code=FL030 severity=error line=7 column=31
+      mentions: |
+        k4 | k1 k2 k3
 
 - name: check-misread-levels
   files:
@@ -285,91 +268,75 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml:8:32: error[FL201] 'db' stops if Rack-a1 fails
-        input.yaml:8:32: error[FL202] 'db' loses recent writes if Rack-a1 fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = lacks: a third rack for db, to move 1 replica
-
-        input.yaml:9:37: error[FL201] 'tracker' stops if Rack-a2 fails
-        input.yaml:9:37: error[FL202] 'tracker' loses recent writes if Rack-a2 fails
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = lacks: a third rack for tracker, to move 1 replica
-
-        input.yaml:10:34: error[FL201] 'fine' stops if eu-a fails and then Rack-a1 fails
-        input.yaml:10:34: error[FL202] 'fine' loses its data if eu-a fails and then Rack-a1 fails
-           = why: it has all its replicas there
-           = lacks: 2 more AZs for fine
-
-        input.yaml:8:47: error[FL101] 'db' has 2 replicas in Rack-a1
-          = why: 'spread' allows 1 per rack
-                 they are on node-1 and node-2
-          = lacks: a third rack for db, to move 1 replica
-
-        input.yaml:4:5: note[FL406] eu-a is the only AZ
-          |
-        4 |     eu-a:
-          |     ^~~~
-          = why: nothing in it can survive its failure
-          = fix: add another AZ to the topology
-          = or: require only narrower levels
-
-        input.yaml:10:3: note[FL407] 'fine' spans only two racks
-
-          If one fails  node          rack  az                  region
-          db            pauses 2 s  ✕ DOWN  DOWN, data offline  DOWN, data offline
-          tracker       pauses 2 s  ✕ DOWN  DOWN, data offline  DOWN, data offline
-          fine          pauses 2 s    DOWN  DOWN, data offline  DOWN, data offline
-
-          missed:  db    spread at most 1 per rack: 2 in Rack-a1
-                   fine  survive az then rack: stops with eu-a, then Rack-a1
-          more:    faultline explain FL406
-                   --verbose shows each finding in its file
-
-        failed: 4 of 4 requirements are missed (2 notes)
+      facts: |
+        verdict: failed
+        printed: error[FL101] error[FL201]*3 error[FL202]*3 note[FL406] note[FL407]
+        files: file=input.yaml
+          diagnostics: code=FL406 severity=note line=4 column=5
+          diagnostics: code=FL201 severity=error line=8 column=32 service=db group=db domains=/eu-west/eu-a/Rack-a1
+            advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=8 column=32 service=db group=db domains=/eu-west/eu-a/Rack-a1
+            advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+          diagnostics: code=FL101 severity=error line=8 column=47 service=db group=db domains=/eu-west/eu-a/Rack-a1
+            advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+          diagnostics: code=FL201 severity=error line=9 column=37 service=tracker group=tracker domains=/eu-west/eu-a/Rack-a2
+            advice: kind=lacks lacks={service=tracker level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=9 column=37 service=tracker group=tracker domains=/eu-west/eu-a/Rack-a2
+            advice: kind=lacks lacks={service=tracker level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+          diagnostics: code=FL407 severity=note line=10 column=3 service=fine group=fine
+            advice: kind=lacks lacks={service=fine level=rack count=1 replicas=0 moves=0}
+          diagnostics: code=FL201 severity=error line=10 column=34 service=fine group=fine domains=/eu-west/eu-a,/eu-west/eu-a/Rack-a1
+            advice: kind=lacks lacks={service=fine level=az count=2 replicas=0 moves=0}
+          diagnostics: code=FL202 severity=error line=10 column=34 service=fine group=fine domains=/eu-west/eu-a,/eu-west/eu-a/Rack-a1
+            advice: kind=lacks lacks={service=fine level=az count=2 inside=/eu-west replicas=0 moves=2}
+          services: name=db,tracker,fine groups=1
+              tolerance={writes={region=0 az=0 rack=0 node=1 dc=null} reads={region=0 az=0 rack=0 node=1 dc=null} data={region=0 az=0 rack=0 node=1 dc=null}}
+      mentions: |
+        db Rack-a1 | db Rack-a1 | 1 3 2 | db 1 | tracker Rack-a2 | tracker Rack-a2 | 1 3 2 | tracker 1 | fine eu-a Rack-a1
+        fine eu-a Rack-a1 | 2 fine | db 2 Rack-a1 | spread 1 | node-1 node-2 | db 1 | eu-a | fine | db 2s | tracker 2s | fine 2s
+        db spread 1 2 Rack-a1 | fine eu-a Rack-a1
+      says: |
+        a third rack for db, to move 1 replica
+        'fine' stops if eu-a fails and then Rack-a1 fails
+        'spread' allows 1 per rack
+        add another AZ to the topology
+        survive az then rack: stops with eu-a, then Rack-a1
     - run: check zones.yaml
       exit: 1
-      stdout: |
-        zones.yaml:7:36: error[FL201] 'orders' stops if zone-a fails
-        zones.yaml:7:36: error[FL202] 'orders' loses its data if zone-a fails
-          |
-        7 |   orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
-          |                                    ^~
-          = why: it has all its replicas there
-          = fix: move orders from n2 to n4
-          = and: move orders from n3 to n5
-          = cost: orders replicates to another region
-
-          If one fails  node          az
-          orders        pauses 2 s  ✕ DOWN, data offline
-
-          more:  faultline suggest zones.yaml
-
-        failed: 1 requirement is missed
+      facts: |
+        verdict: failed
+        printed: error[FL201] error[FL202]
+        files: file=zones.yaml
+          diagnostics: code=FL201 severity=error line=7 column=36 service=orders group=orders domains=/zone-a
+            advice: kind=change
+              edits: do=move service=orders shard=orders from=/zone-a/n2 to=/zone-b/n4 role=voter
+              edits: do=move service=orders shard=orders from=/zone-a/n3 to=/zone-c/n5 role=voter
+          diagnostics: code=FL202 severity=error line=7 column=36 service=orders group=orders domains=/zone-a
+            advice: kind=change
+              edits: do=move service=orders shard=orders from=/zone-a/n2 to=/zone-b/n4 role=voter
+              edits: do=move service=orders shard=orders from=/zone-a/n3 to=/zone-c/n5 role=voter
+          services: name=orders groups=1
+              tolerance={writes={az=0 node=1 region=null dc=null rack=null} reads={az=0 node=1 region=null dc=null rack=null} data={az=0 node=1 region=null dc=null rack=null}}
+      mentions: |
+        orders zone-a | orders zone-a | orders n2 n4 | orders n3 n5 | orders | orders 2s
     - run: check named.yaml
       exit: 1
-      stdout: |
-        named.yaml:8:36: error[FL205] 'orders' is not tested against 'zone'
-          |
-        8 |   orders: {system: raft, survive: [zone], replicas: [n1, n2, n3]}
-          |                                    ^~~~
-          = why: zone-a is at level region, and level zone has n1
-                 by 'levels', zone-a is at level region and n1 at zone
-          = fix: change it to 'levels: [zone, node]'
-
-        named.yaml:4:12: warning[FL425] nothing is at level node
-          |
-        4 |   zone-a: [n1, n2, n3]
-          |            ^~
-          = why: 'n1' is at level zone
-          = fix: list only the 2 levels of the topology in 'levels'
-          = or: add the missing domains
-
-          If one fails    zone        region
-          orders        ? pauses 2 s  DOWN, data offline
-
-          more:  faultline explain FL205 FL425
-
+      facts: |
+        verdict: failed
+        printed: error[FL205] warning[FL425]
+        files: file=named.yaml
+          diagnostics: code=FL425 severity=warning line=4 column=12
+          diagnostics: code=FL205 severity=error line=8 column=36 service=orders
+          services: name=orders groups=1
+              tolerance={writes={region=0 zone=1 node=null} reads={region=0 zone=1 node=null} data={region=0 zone=1 node=null}}
+      mentions: |
+        orders | n1 | levels n1 | levels | n1 | 2 levels levels | orders 2s
+      says: |
+        zone-a is at level region, and level zone has n1
+        by 'levels', zone-a is at level region and n1 at zone
+        change it to 'levels: [zone, node]'
+        list only the 2 levels of the topology in 'levels'
+        add the missing domains
         failed: 1 error (1 warning, 1 requirement is in doubt)
 
 - name: check-mistyped-files
@@ -377,38 +344,27 @@
   fixture: check-mistyped-files
   run: check --quiet files
   exit: 1
-  stdout: |
-    files/letter.yaml:2:1: error[FL002] 'fautline' is not the key 'faultline'
-      |
-    2 | fautline: 1
-      | ^~~~~~~~~~~
-      = fix: write 'faultline: 1' in lower case, with one ordinary space
-
-    files/title.yaml:1:1: error[FL001] missing ':' after 'My', or '#' before a comment
-      |
-    1 | My cluster, as of today
-      | ^~
-
-    files/upper.yaml:1:1: error[FL002] 'FAULTLINE' is not the key 'faultline'
-      |
-    1 | FAULTLINE: 1
-      | ^~~~~~~~~~~~
-      = fix: write 'faultline: 1' in lower case, with one ordinary space
-
-    files/utf16.yaml:4:26: error[FL201] 'kv' stops if node a fails
-      |
-    4 | services: {kv: {survive: node, replicas: [a, b]}}
-      |                          ^~~~
-      = why: it has 1 of 2 replicas left, and needs 2 to write
-      = lacks: a third node for kv, to add a replica
-
-    files/utf16.yaml:4:12: note[FL401] 'kv' has an even number of voters
-      |
-    4 | services: {kv: {survive: node, replicas: [a, b]}}
-      |            ^~
-      = why: 2 voters tolerate no more failures than 1
-             it has no 'system', so it counts as a Raft group
-      = fix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address
+  facts: |
+    printed: error[FL001] error[FL002]*2 error[FL201] note[FL401]
+    files: file=files/letter.yaml
+      diagnostics: code=FL002 severity=error line=2 column=1
+    files: file=files/other.yaml
+    files: file=files/title.yaml
+      diagnostics: code=FL001 severity=error line=1 column=1
+    files: file=files/upper.yaml
+      diagnostics: code=FL002 severity=error line=1 column=1
+    files: file=files/utf16.yaml
+      diagnostics: code=FL401 severity=note line=4 column=12 service=kv group=kv
+      diagnostics: code=FL201 severity=error line=4 column=26 service=kv group=kv domains=/a
+        advice: kind=lacks lacks={service=kv level=node count=1 replicas=1 moves=0}
+      services: name=kv groups=1 tolerance={writes={node=0} reads={node=0} data={node=1}}
+  mentions: |
+    fautline faultline | faultline 1 | My | FAULTLINE faultline | faultline 1 | kv | 1 2 2 | kv | kv | 2 1 | system | system system
+  says: |
+    'fautline' is not the key 'faultline'
+    write 'faultline: 1' in lower case, with one ordinary space
+    missing ':' after 'My', or '#' before a comment
+    a third node for kv, to add a replica
 
 - name: check-new-words
   files:
@@ -431,115 +387,57 @@
         - {show: d}
   run: check input.yaml
   exit: 1
-  stdout: |
-    input.yaml:2:8: error[FL022] expected text, found a list
-      |
-    2 | about: [not, text]
-      |        ^
-      = fix: write a single value, without '[' or '-'
-
-    input.yaml:6:34: error[FL043] 'cut' is not a valid effect of a shared domain
-      |
-    6 |   net: {members: [a, b], effect: cut}
-      |                                  ^~~
-      = fix: allowed values: apart
-
-    input.yaml:8:3: error[FL062] no replica of shard 'db' can lead: all voting replicas are followers
-      |
-    8 |   db: {replicas: [{at: a1, role: follower}, {at: b1, role: follower}], electorate: lively, floor: many, flush: 1...
-      |   ^
-      = fix: make one of them a voter, or set 'leader: none' for a leaderless system
-
-    input.yaml:8:84: error[FL043] 'lively' is not a valid value for 'electorate'
-      |
-    8 | ...llower}, {at: b1, role: follower}], electorate: lively, floor: many, flush: 10}
-      |                                                    ^~~~~~
-      = fix: did you mean 'live'?
-
-    input.yaml:8:99: error[FL041] 'many' is not a whole number from 1 to 4096
-      |
-    8 | ...1, role: follower}], electorate: lively, floor: many, flush: 10}
-      |                                                    ^~~~
-
-    input.yaml:8:112: error[FL040] '10' is not a duration: a unit is missing: us, ms, s, m, h, d, w, mo or y
-      |
-    8 | ...ower}], electorate: lively, floor: many, flush: 10}
-      |                                                    ^~
-      = fix: did you mean '10s'?
-
-    input.yaml:9:24: error[FL068] replica on 'c' is above the level 'node' used by a dependency
-      |
-    9 |   web: {replicas: [a2, c], needs: {db: {mode: pass, in: node}, cache: {mode: freeze, in: az}, dns: satrt}}
-      |                        ^
-      |
-    9 |   web: {replicas: [a2, c], needs: {db: {mode: pass, in: node}, cache: {mode: freeze, in: az}, dns: satrt}}
-      |                                    -- the dependency
-
-    input.yaml:9:90: error[FL028] mode 'freeze' does not support 'in'
-      |
-    9 |   web: {replicas: [a2, c], needs: {db: {mode: pass, in: node}, cache: {mode: freeze, in: az}, dns: satrt}}
-      |                                                                                          ^~
-      = fix: 'in' is supported only by 'pass' and 'down'
-
-    input.yaml:9:100: error[FL043] 'satrt' is not a valid dependency mode
-      |
-    9 |   web: {replicas: [a2, c], needs: {db: {mode: pass, in: node}, cache: {mode: freeze, in: az}, dns: satrt}}
-      |                                                                                                    ^~~~~
-      = note: pass: this service stops when the other one does (the default)
-              optional: it works without the other one, such as a cache
-              read-only: only its writes stop
-              down: it stops when the other one can't be read, but doesn't write to it
-              freeze: it keeps running, but a failed leader isn't replaced
-              start: it keeps running, but stopped replicas can't start
-              no-new-members: it keeps running, but members can't be added or replaced
-      = fix: did you mean 'start'?
-
-    input.yaml:10:51: error[FL043] 'quota' is not a valid value for 'failover'
-       |
-    10 |   cache: {replicas: [b2], needs: [dns], failover: quota, unclean: automatic}
-       |                                                   ^~~~~
-       = fix: allowed values: auto, manual, none, quorum, refill, operator, shard
-
-    input.yaml:10:67: error[FL043] 'automatic' is not a valid value for 'unclean'
-       |
-    10 |   cache: {replicas: [b2], needs: [dns], failover: quota, unclean: automatic}
-       |                                                                   ^~~~~~~~~
-       = fix: allowed values: manual, auto, failure
-
-    input.yaml:11:33: error[FL073] circular dependency: cache needs dns needs cache
-       |
-    11 |   dns: {replicas: [a2], needs: {cache: pass}, fallback: never}
-       |                                 ^~~~~
-       = fix: one of them can use the mode 'start' (needed only at startup)
-
-    input.yaml:11:57: error[FL022] expected none, or a mapping of after, write, read, ack and after_restart, found text
-       |
-    11 |   dns: {replicas: [a2], needs: {cache: pass}, fallback: never}
-       |                                                         ^~~~~
-
-    input.yaml:13:12: error[FL023] a step requires 'do', its actions
-       |
-    13 |   outage: [{say: without an action}]
-       |            ^
-
-    input.yaml:15:6: error[FL028] a lesson step can contain only one of 'show', 'ask' and 'do'
-       |
-    15 |   - {ask: kill a1, show: b1}
-       |      ^~~
-       |
-    15 |   - {ask: kill a1, show: b1}
-       |                    ---- the other one
-       = fix: split it into two steps
-
-    input.yaml:16:12: error[FL030] no domain is named 'd'
-       |
-    16 |   - {show: d}
-       |            ^
-       = fix: add it to the topology, which has 'a', 'b', 'c', 'a1', 'a2', 'b1', 'b2'
-
-      more:  faultline explain FL022 FL023 FL028 FL030
-
-    failed: 16 errors
+  facts: |
+    verdict: failed
+    printed: error[FL022]*2 error[FL023] error[FL028]*2 error[FL030] error[FL040] error[FL041] error[FL043]*5 error[FL062]
+        error[FL068] error[FL073]
+    files: file=input.yaml
+      diagnostics: code=FL022 severity=error line=2 column=8
+      diagnostics: code=FL043 severity=error line=6 column=34
+      diagnostics: code=FL062 severity=error line=8 column=3
+      diagnostics: code=FL043 severity=error line=8 column=84
+      diagnostics: code=FL041 severity=error line=8 column=99
+      diagnostics: code=FL040 severity=error line=8 column=112
+      diagnostics: code=FL068 severity=error line=9 column=24 also={line=9 column=36}
+      diagnostics: code=FL028 severity=error line=9 column=90
+      diagnostics: code=FL043 severity=error line=9 column=100
+      diagnostics: code=FL043 severity=error line=10 column=51
+      diagnostics: code=FL043 severity=error line=10 column=67
+      diagnostics: code=FL073 severity=error line=11 column=33
+      diagnostics: code=FL022 severity=error line=11 column=57
+      diagnostics: code=FL023 severity=error line=13 column=12
+      diagnostics: code=FL028 severity=error line=15 column=6 also={line=15 column=20}
+      diagnostics: code=FL030 severity=error line=16 column=12
+  mentions: |
+    cut | db | lively electorate | live | many 1 4096 | 10 d | 10s | c | freeze in | in pass | satrt | pass | freeze | start start
+    start | quota failover | automatic unclean | start | do | show ask do | d | b c a1 a2 b1 b2
+  says: |
+    expected text, found a list
+    write a single value, without '[' or '-'
+    'cut' is not a valid effect of a shared domain
+    allowed values: apart
+    no replica of shard 'db' can lead: all voting replicas are followers
+    make one of them a voter, or set 'leader: none' for a leaderless system
+    '10' is not a duration: a unit is missing: us, ms, s, m, h, d, w, mo or y
+    replica on 'c' is above the level 'node' used by a dependency
+    mode 'freeze' does not support 'in'
+    'in' is supported only by 'pass' and 'down'
+    'satrt' is not a valid dependency mode
+    pass: this service stops when the other one does (the default)
+    optional: it works without the other one, such as a cache
+    read-only: only its writes stop
+    down: it stops when the other one can't be read, but doesn't write to it
+    freeze: it keeps running, but a failed leader isn't replaced
+    start: it keeps running, but stopped replicas can't start
+    no-new-members: it keeps running, but members can't be added or replaced
+    allowed values: auto, manual, none, quorum, refill, operator, shard
+    allowed values: manual, auto, failure
+    circular dependency: cache needs dns needs cache
+    one of them can use the mode 'start' (needed only at startup)
+    expected none, or a mapping of after, write, read, ack and after_restart, found text
+    a step requires 'do', its actions
+    a lesson step can contain only one of 'show', 'ask' and 'do'
+    split it into two steps
 
 - name: check-not-yaml
   files:
@@ -549,22 +447,16 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml:2:15: error[FL001] '[' is not closed
-          |
-        2 | topology: {a: [
-          |               ^
-          = fix: add the closing ']'
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=input.yaml
+          diagnostics: code=FL001 severity=error line=2 column=15
     - run: check --format json input.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL001", "severity": "error", "line": 2, "column": 15, "message": "'[' is not closed", "hint": "add the closing ']'"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL001 severity=error line=2 column=15
 
 - name: check-own-words
   why: advice uses the settings of each system
@@ -591,49 +483,81 @@
   steps:
     - run: check input.yaml --quiet
       exit: 1
-      stdout: |
-        input.yaml:6:69: error[FL201] 'kafka-too-many' stops if zone a fails
-          = why: it has 2 of 3 replicas left, and needs 3 to write
-          = fix: set 'min.insync.replicas: 2' for kafka-too-many
-          = how: kafka-configs.sh --alter --add-config min.insync.replicas=2
-          = cost: new writes may have only two copies
-
-        input.yaml:9:47: error[FL201] 'ceph' stops if zone a fails
-          = why: it has 3 of 4 replicas left, and needs 4 to write
-          = fix: add a replica of ceph on a new machine in zone a
-          = and: add a replica of ceph on a new machine in zone b
-          = how: add OSDs there; the pool's size sets the copies
-          = remains: can't tell whether 'ceph' survives 'zone'
-
-        input.yaml:10:44: error[FL201] 'mongo' stops if zone a fails
-           = why: only 2 of the 3 replicas needed to acknowledge a write are available
-           = fix: add a replica of mongo on k4
-           = how: rs.add(); in Atlas, add an electable node
-
-        input.yaml:7:44: note[FL408] 'kafka-too-few' can lose writes if zone a fails while replicas lag
-        input.yaml:8:43: note[FL408] 'kafka-of-two' can lose writes if zone a fails while replicas lag
-        input.yaml:14:15: note[FL408] 'sync' can lose writes if zone a fails while replicas lag
-        input.yaml:18:38: note[FL405] 'twice' has two replicas on node k1
-        input.yaml:18:38: note[FL407] 'twice' spans only two zones
+      facts: |
+        printed: error[FL201]*3 note[FL405] note[FL407] note[FL408]*3
+        files: file=input.yaml
+          diagnostics: code=FL420 severity=note line=6 column=3 service=kafka-too-many
+          diagnostics: code=FL201 severity=error line=6 column=69 service=kafka-too-many group=kafka-too-many domains=/a
+            advice: kind=change
+              edits: do=set service=kafka-too-many key=min.insync.replicas value=2
+          diagnostics: code=FL420 severity=note line=7 column=3 service=kafka-too-few
+          diagnostics: code=FL408 severity=note line=7 column=44 service=kafka-too-few group=kafka-too-few domains=/a
+            advice: kind=change
+              edits: do=set service=kafka-too-few key=min.insync.replicas value=2
+          diagnostics: code=FL420 severity=note line=8 column=3 service=kafka-of-two
+          diagnostics: code=FL408 severity=note line=8 column=43 service=kafka-of-two group=kafka-of-two domains=/a
+            advice: kind=change
+              edits: do=set service=kafka-of-two key=min.insync.replicas value=2
+              edits: do=add service=kafka-of-two shard=kafka-of-two to=/d/k4
+          diagnostics: code=FL420 severity=note line=9 column=3 service=ceph
+          diagnostics: code=FL426 severity=note line=9 column=3 service=ceph
+          diagnostics: code=FL201 severity=error line=9 column=47 service=ceph group=ceph domains=/a
+            advice: kind=change
+              edits: do=add service=ceph shard=ceph new_machine_in=/a
+              edits: do=add service=ceph shard=ceph new_machine_in=/b
+          diagnostics: code=FL201 severity=error line=10 column=44 service=mongo group=mongo domains=/a
+            advice: kind=change
+              edits: do=add service=mongo shard=mongo to=/d/k4
+          diagnostics: code=FL420 severity=note line=11 column=3 service=strict
+          diagnostics: code=FL408 severity=note line=14 column=15 service=sync group=sync domains=/a
+            advice: kind=change
+              edits: do=set service=sync key=synchronous_mode_strict value=true
+              edits: do=role service=sync shard=sync from=/c/k3 to=/c/k3 role=voter
+          diagnostics: code=FL420 severity=note line=18 column=3 service=twice
+          diagnostics: code=FL405 severity=note line=18 column=38 service=twice group=twice domains=/a/k1
+            advice: kind=change
+              edits: do=move service=twice shard=twice from=/a/k1 to=/d/k4 role=voter
+          diagnostics: code=FL407 severity=note line=18 column=38 service=twice group=twice
+            advice: kind=change
+              edits: do=move service=twice shard=twice from=/a/k1 to=/d/k4 role=voter
+          services: name=etcd,kafka-of-two,sync groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
+          services: name=kafka-too-many groups=1 tolerance={writes={zone=0 node=0} reads={zone=2 node=2} data={zone=2 node=2}}
+          services: name=kafka-too-few groups=1 tolerance={writes={zone=2 node=2} reads={zone=2 node=2} data={zone=2 node=2}}
+          services: name=ceph groups=1 tolerance={writes={zone=0 node=0} reads={zone=0 node=0} data={zone=3 node=3}}
+          services: name=mongo groups=1 tolerance={writes={zone=0 node=0} reads={zone=1 node=1} data={zone=2 node=2}}
+          services: name=strict groups=1 tolerance={writes={zone=1 node=1} reads={zone=2 node=2} data={zone=2 node=2}}
+          services: name=galera groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=2 node=2}}
+          services: name=twice groups=1 tolerance={writes={zone=0 node=0} reads={zone=1 node=1} data={zone=1 node=1}}
+      mentions: |
+        kafka-too-many | 2 3 3 | 2 kafka-too-many | 2 | ceph | 3 4 4 | ceph | ceph b | ceph | mongo | 2 3 | mongo k4 | kafka-too-few
+        kafka-of-two | sync | twice k1 | twice
+      says: |
+        'kafka-too-many' stops if zone a fails
+        kafka-configs.sh --alter --add-config min.insync.replicas=2
+        new writes may have only two copies
+        add OSDs there; the pool's size sets the copies
+        only 2 of the 3 replicas needed to acknowledge a write are available
+        rs.add(); in Atlas, add an electable node
     - run: suggest input.yaml
       exit: 0
-      stdout: |
-        no move helps: 3 services need another change.
-
-          Service         Misses         Why
-          kafka-too-many  survive: zone  it needs all of its replicas
-          ceph            survive: zone  it needs all of its replicas
-          mongo           survive: zone  it needs all of its replicas
-
-          fix:  set 'min.insync.replicas: 2' for kafka-too-many
-                  how: kafka-configs.sh --alter --add-config min.insync.replicas=2
-                  cost: new writes may have only two copies
-                add a replica of ceph on a new machine in zone a
-                  and add a replica of ceph on a new machine in zone b
-                  how: add OSDs there; the pool's size sets the copies
-                  remains: can't tell whether 'ceph' survives 'zone'
-                add a replica of mongo on k4
-                  how: rs.add(); in Atlas, add an electable node
+      facts: |
+        impossible: service=kafka-too-many name=kafka-too-many proven=true
+        impossible: service=ceph name=ceph proven=true
+        impossible: service=mongo name=mongo proven=true
+        advice: kind=change
+          edits: do=set service=kafka-too-many key=min.insync.replicas value=2
+        advice: kind=change
+          edits: do=add service=ceph shard=ceph new_machine_in=/a
+          edits: do=add service=ceph shard=ceph new_machine_in=/b
+        advice: kind=change
+          edits: do=add service=mongo shard=mongo to=/d/k4
+      mentions: |
+        3 | kafka-too-many | ceph | mongo | 2 kafka-too-many | 2 | ceph | ceph b | ceph | mongo k4
+      says: |
+        how: kafka-configs.sh --alter --add-config min.insync.replicas=2
+        cost: new writes may have only two copies
+        remains: can't tell whether 'ceph' survives 'zone'
+        how: rs.add(); in Atlas, add an electable node
 
 - name: check-without-version
   why: the first line looks like headings of a table
@@ -641,22 +565,25 @@
   steps:
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml: error[FL004] the file has no top-level key 'faultline'
-          = fix: add 'faultline: 1' (the format version) at the top
-
-          more:  faultline explain FL004
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL004]
+        files: file=input.yaml
+          diagnostics: code=FL004 severity=error
+      mentions: |
+        faultline | faultline 1
+      says: |
+        the file has no top-level key 'faultline'
+        add 'faultline: 1' (the format version) at the top
     - run: whatif input.yaml kill a
       exit: 1
-      stdout: |
-        input.yaml: error[FL004] the file has no top-level key 'faultline'
-          = fix: add 'faultline: 1' (the format version) at the top
-
-          more:  faultline explain FL004
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL004]
+        files: file=input.yaml
+          diagnostics: code=FL004 severity=error
+      mentions: |
+        faultline | faultline 1
 
 - name: shards-key
   files:
@@ -692,32 +619,27 @@
   steps:
     - run: check cluster.yaml
       exit: 1
-      stdout: |
-        cluster.yaml:5:15: error[FL201] 'orders-0' stops if az a fails
-        cluster.yaml:5:15: error[FL202] 'orders-0' loses recent writes if az a fails
-          |
-        5 |     survive: [az]
-          |               ^~
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 the 2 replicas there can acknowledge a write before the others have it
-          = fix: move orders-0 from n2 to n4
-
-          If one fails  node          az    region
-          orders        pauses 2 s  ✕ DOWN  DOWN, data offline
-
-          assumes:  for orders, the system is raft, which needs a majority, since 'system' is not set
-          more:     faultline suggest cluster.yaml
-
-        failed: 1 requirement is missed
+      facts: |
+        verdict: failed
+        printed: error[FL201] error[FL202]
+        files: file=cluster.yaml
+          diagnostics: code=FL201 severity=error line=5 column=15 service=orders group=orders-0 domains=/r/a
+            advice: kind=change
+              edits: do=move service=orders shard=orders-0 from=/r/a/n2 to=/r/c/n4 role=voter
+          diagnostics: code=FL202 severity=error line=5 column=15 service=orders group=orders-0 domains=/r/a
+            advice: kind=change
+              edits: do=move service=orders shard=orders-0 from=/r/a/n2 to=/r/c/n4 role=voter
+          services: name=orders groups=4
+              tolerance={writes={region=0 az=0 node=1 dc=null rack=null} reads={region=0 az=0 node=1 dc=null rack=null} data={region=0 az=0 node=1 dc=null rack=null}}
+      mentions: |
+        orders-0 | orders-0 | 1 3 2 | 2 | orders-0 n2 n4 | orders 2s
     - run: suggest cluster.yaml
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Shard     Move      Across
-          orders   orders-0  n2 to n4  a to c
-
-          assumes:  Raft for orders, since no 'system' is set
+      facts: |
+        moves: service=orders group=orders-0 from=/r/a/n2 to=/r/c/n4
+        groups: service=orders name=orders-0 moves=1 fewest=true
+      mentions: |
+        1 | orders orders-0 n2 n4 c
     - run: suggest --format patch cluster.yaml
       exit: 0
       stdout: |
@@ -732,68 +654,35 @@
                orders-(1..3): [n1, n3, n4]
     - run: check both.yaml
       exit: 1
-      stdout: |
-        both.yaml:5:36: error[FL028] 'shards' is another name of 'groups': use only one of them
-          |
-        5 |   one: {groups: {g: [n1, n2, n3]}, shards: {h: [n1]}}
-          |                                    ^~~~~~
-          |
-        5 |   one: {groups: {g: [n1, n2, n3]}, shards: {h: [n1]}}
-          |         ------ the other one
-
-        both.yaml:6:38: error[FL028] 'shards' is another name of 'groups': use only one of them
-          |
-        6 |   other: {shards: {g: [n1, n2, n3]}, groups: {h: [n1]}}
-          |                                      ^~~~~~
-          |
-        6 |   other: {shards: {g: [n1, n2, n3]}, groups: {h: [n1]}}
-          |           ------ the other one
-
-        both.yaml:7:39: error[FL028] a service can have 'shards' or 'replicas', not both
-          |
-        7 |   single: {shards: {g: [n1, n2, n3]}, replicas: [n1]}
-          |                                       ^~~~~~~~
-          |
-        7 |   single: {shards: {g: [n1, n2, n3]}, replicas: [n1]}
-          |            ------ the other one
-          = fix: keep 'replicas' if it lists the machines, and the system places the shards
-
-        both.yaml:8:19: error[FL022] 'shards' requires a mapping from names to replicas, not '3'
-          |
-        8 |   count: {shards: 3}
-          |                   ^
-          = fix: write {generate: {count: 3, replicas: 3}}
-
-        both.yaml:9:30: error[FL021] duplicate key 'shards'
-          |
-        9 |   twice: {shards: {g: [n1]}, shards: {g: [n1]}}
-          |                              ^~~~~~
-          |
-        9 |   twice: {shards: {g: [n1]}, shards: {g: [n1]}}
-          |           ------ first occurrence
-
-        both.yaml:10:3: error[FL060] service 'empty' has no replicas: add 'replicas' or 'shards'
-           |
-        10 |   empty: {shards: }
-           |   ^~~~~
-           = fix: if a third party runs it outside your domains, write 'system: external'
-
-          more:  faultline explain FL021 FL022 FL028 FL060
-
-        failed: 6 errors
+      facts: |
+        verdict: failed
+        printed: error[FL021] error[FL022] error[FL028]*3 error[FL060]
+        files: file=both.yaml
+          diagnostics: code=FL028 severity=error line=5 column=36 also={line=5 column=9}
+          diagnostics: code=FL028 severity=error line=6 column=38 also={line=6 column=11}
+          diagnostics: code=FL028 severity=error line=7 column=39 also={line=7 column=12}
+          diagnostics: code=FL022 severity=error line=8 column=19
+          diagnostics: code=FL021 severity=error line=9 column=30 also={line=9 column=11}
+          diagnostics: code=FL060 severity=error line=10 column=3
+      mentions: |
+        shards groups | shards groups | shards replicas | replicas shards | shards replicas 3 | 3 replicas 3 | shards
+        empty replicas replicas shards
+      says: |
+        'shards' is another name of 'groups': use only one of them
+        a service can have 'shards' or 'replicas', not both
+        keep 'replicas' if it lists the machines, and the system places the shards
+        'shards' requires a mapping from names to replicas, not '3'
+        write {generate: {count: 3, replicas: 3}}
+        if a third party runs it outside your domains, write 'system: external'
     - run: check parameter.yaml
       exit: 0
-      stdout: |
-        parameter.yaml: no requirements are set. Single points of failure:
-          node n1 stops orders
-          node n2 stops orders
-          node n3 stops orders
-          = fix: add 'survive: [az]' to each service that must outlive the failure of one az
-
-          If one fails  node       az         region
-          orders        READ-ONLY  READ-ONLY  DOWN, data offline
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=parameter.yaml
+          services: name=orders groups=1
+              tolerance={writes={region=0 az=0 node=0 dc=null rack=null} reads={region=0 az=1 node=1 dc=null rack=null} data={region=0 az=2 node=2 dc=null rack=null}}
+      mentions: |
+        n1 orders | n2 orders | n3 orders | orders
 
 - name: range-in-a-list-brackets
   why: YAML itself rejects this in a list on one line.

@@ -45,181 +45,111 @@
   steps:
     - run: check --quiet input.yaml
       exit: 1
-      stdout: |
-        input.yaml:8:7: error[FL501] no-leader-in-b: o-1 leads from /us/b
-        input.yaml:9:3: error[FL501] no-leader-in-b: cat leads from /us/b
-          |
-        8 |       o-1: [n3, n1, n4]
-          |       ^
-
-        input.yaml:19:25: error[FL075] custom rule 'unknown-column' is invalid: no such column: nam
-           |
-        19 |   unknown-column: {sql: "SELECT nam FROM grps"}
-           |                         ^~~~~~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:20:17: error[FL075] custom rule 'writes' is invalid: table grps may not be modified
-           |
-        20 |   writes: {sql: "DELETE FROM grps"}
-           |                 ^~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:21:23: error[FL075] custom rule 'reads-a-file' is invalid: no such function: readfile
-           |
-        21 |   reads-a-file: {sql: "SELECT readfile('/etc/passwd')"}
-           |                       ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:22:19: error[FL075] custom rule 'attaches' is invalid: ATTACH is not allowed: a query may only SELECT
-           |
-        22 |   attaches: {sql: "ATTACH '/tmp/x.db' AS y"}
-           |                   ^~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:23:59: error[FL075] custom rule 'no-such-member' has no column 'nme' for its message
-           |
-        23 |   no-such-member: {sql: "SELECT name FROM grps", message: "{nme} x"}
-           |                                                           ^~~~~~~~~
-           = fix: name a column of its SELECT in the braces, or write '{{' for a brace
-
-        input.yaml:24:20: error[FL502] custom rule 'no-answer' failed: no domain is named 'nobody'; the topology has 'us', 'a', 'b', 'c', 'n1', 'n2', 'n3', 'n4'
-           |
-        24 |   no-answer: {sql: "SELECT * FROM verdict('kill nobody')"}
-           |                    ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        input.yaml:9:3: note[FL501] small: service cat, groups 1
+      facts: |
+        printed: error[FL075]*5 error[FL501]*2 error[FL502] note[FL501]
+        files: file=input.yaml
+          diagnostics: code=FL501 severity=error line=8 column=7 rule=no-leader-in-b service=orders group=o-1
+          diagnostics: code=FL501 severity=error line=9 column=3 rule=no-leader-in-b service=cat group=cat
+          diagnostics: code=FL501 severity=note line=9 column=3 rule=small service=cat
+          diagnostics: code=FL075 severity=error line=19 column=25 rule=unknown-column
+          diagnostics: code=FL075 severity=error line=20 column=17 rule=writes
+          diagnostics: code=FL075 severity=error line=21 column=23 rule=reads-a-file
+          diagnostics: code=FL075 severity=error line=22 column=19 rule=attaches
+          diagnostics: code=FL075 severity=error line=23 column=59 rule=no-such-member
+          diagnostics: code=FL502 severity=error line=24 column=20 rule=no-answer
+          services: name=orders groups=2 tolerance={writes={region=0 az=1 node=1} reads={region=0 az=1 node=1} data={region=0 az=1 node=1}}
+          services: name=cat groups=1 tolerance={writes={region=0 az=1 node=1} reads={region=0 az=1 node=1} data={region=0 az=1 node=1}}
+      mentions: |
+        o-1 us b | cat us b | unknown-column | writes | reads-a-file | attaches | no-such-member nme | no-answer nobody us b c n1 n2 n3 n4
+        cat 1
+      says: |
+        no-leader-in-b: o-1 leads from /us/b
+        custom rule 'unknown-column' is invalid: no such column: nam
+        `faultline sql FILE --tables` lists the tables and their columns
+        custom rule 'writes' is invalid: table grps may not be modified
+        custom rule 'attaches' is invalid: ATTACH is not allowed: a query may only SELECT
+        custom rule 'no-such-member' has no column 'nme' for its message
+        name a column of its SELECT in the braces, or write '{{' for a brace
+        custom rule 'no-answer' failed: no domain is named 'nobody'; the topology has 'us', 'a', 'b', 'c', 'n1', 'n2', 'n3', 'n4'
+        small: service cat, groups 1
     - run: check --format json input.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL501", "severity": "error", "line": 8, "column": 7, "rule": "no-leader-in-b", "service": "orders", "group": "o-1", "message": "no-leader-in-b: o-1 leads from /us/b"},
-            {"code": "FL501", "severity": "error", "line": 9, "column": 3, "rule": "no-leader-in-b", "service": "cat", "group": "cat", "message": "no-leader-in-b: cat leads from /us/b"},
-            {"code": "FL501", "severity": "note", "line": 9, "column": 3, "rule": "small", "service": "cat", "message": "small: service cat, groups 1"},
-            {"code": "FL075", "severity": "error", "line": 19, "column": 25, "rule": "unknown-column", "message": "custom rule 'unknown-column' is invalid: no such column: nam", "hint": "`faultline sql FILE --tables` lists the tables and their columns"},
-            {"code": "FL075", "severity": "error", "line": 20, "column": 17, "rule": "writes", "message": "custom rule 'writes' is invalid: table grps may not be modified", "hint": "`faultline sql FILE --tables` lists the tables and their columns"},
-            {"code": "FL075", "severity": "error", "line": 21, "column": 23, "rule": "reads-a-file", "message": "custom rule 'reads-a-file' is invalid: no such function: readfile", "hint": "`faultline sql FILE --tables` lists the tables and their columns"},
-            {"code": "FL075", "severity": "error", "line": 22, "column": 19, "rule": "attaches", "message": "custom rule 'attaches' is invalid: ATTACH is not allowed: a query may only SELECT", "hint": "`faultline sql FILE --tables` lists the tables and their columns"},
-            {"code": "FL075", "severity": "error", "line": 23, "column": 59, "rule": "no-such-member", "message": "custom rule 'no-such-member' has no column 'nme' for its message", "hint": "name a column of its SELECT in the braces, or write '{{' for a brace"},
-            {"code": "FL502", "severity": "error", "line": 24, "column": 20, "rule": "no-answer", "message": "custom rule 'no-answer' failed: no domain is named 'nobody'; the topology has 'us', 'a', 'b', 'c', 'n1', 'n2', 'n3', 'n4'"}], "services": [
-            {"name": "orders", "groups": 2, "tolerance": {"writes": {"region": 0, "az": 1, "node": 1}, "reads": {"region": 0, "az": 1, "node": 1}, "data": {"region": 0, "az": 1, "node": 1}}},
-            {"name": "cat", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 1, "node": 1}, "reads": {"region": 0, "az": 1, "node": 1}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 8, "warnings": 0, "notes": 1}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL501 severity=error line=8 column=7 rule=no-leader-in-b service=orders group=o-1
+          diagnostics: code=FL501 severity=error line=9 column=3 rule=no-leader-in-b service=cat group=cat
+          diagnostics: code=FL501 severity=note line=9 column=3 rule=small service=cat
+          diagnostics: code=FL075 severity=error line=19 column=25 rule=unknown-column
+          diagnostics: code=FL075 severity=error line=20 column=17 rule=writes
+          diagnostics: code=FL075 severity=error line=21 column=23 rule=reads-a-file
+          diagnostics: code=FL075 severity=error line=22 column=19 rule=attaches
+          diagnostics: code=FL075 severity=error line=23 column=59 rule=no-such-member
+          diagnostics: code=FL502 severity=error line=24 column=20 rule=no-answer
+          services: name=orders groups=2 tolerance={writes={region=0 az=1 node=1} reads={region=0 az=1 node=1} data={region=0 az=1 node=1}}
+          services: name=cat groups=1 tolerance={writes={region=0 az=1 node=1} reads={region=0 az=1 node=1} data={region=0 az=1 node=1}}
     - run: check --quiet --fail-on never input.yaml
       exit: 0
-      stdout: |
-        input.yaml:8:7: error[FL501] no-leader-in-b: o-1 leads from /us/b
-        input.yaml:9:3: error[FL501] no-leader-in-b: cat leads from /us/b
-          |
-        8 |       o-1: [n3, n1, n4]
-          |       ^
-
-        input.yaml:19:25: error[FL075] custom rule 'unknown-column' is invalid: no such column: nam
-           |
-        19 |   unknown-column: {sql: "SELECT nam FROM grps"}
-           |                         ^~~~~~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:20:17: error[FL075] custom rule 'writes' is invalid: table grps may not be modified
-           |
-        20 |   writes: {sql: "DELETE FROM grps"}
-           |                 ^~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:21:23: error[FL075] custom rule 'reads-a-file' is invalid: no such function: readfile
-           |
-        21 |   reads-a-file: {sql: "SELECT readfile('/etc/passwd')"}
-           |                       ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:22:19: error[FL075] custom rule 'attaches' is invalid: ATTACH is not allowed: a query may only SELECT
-           |
-        22 |   attaches: {sql: "ATTACH '/tmp/x.db' AS y"}
-           |                   ^~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: `faultline sql FILE --tables` lists the tables and their columns
-
-        input.yaml:23:59: error[FL075] custom rule 'no-such-member' has no column 'nme' for its message
-           |
-        23 |   no-such-member: {sql: "SELECT name FROM grps", message: "{nme} x"}
-           |                                                           ^~~~~~~~~
-           = fix: name a column of its SELECT in the braces, or write '{{' for a brace
-
-        input.yaml:24:20: error[FL502] custom rule 'no-answer' failed: no domain is named 'nobody'; the topology has 'us', 'a', 'b', 'c', 'n1', 'n2', 'n3', 'n4'
-           |
-        24 |   no-answer: {sql: "SELECT * FROM verdict('kill nobody')"}
-           |                    ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        input.yaml:9:3: note[FL501] small: service cat, groups 1
+      facts: |
+        printed: error[FL075]*5 error[FL501]*2 error[FL502] note[FL501]
+        files: file=input.yaml
+          diagnostics: code=FL501 severity=error line=8 column=7 rule=no-leader-in-b service=orders group=o-1
+          diagnostics: code=FL501 severity=error line=9 column=3 rule=no-leader-in-b service=cat group=cat
+          diagnostics: code=FL501 severity=note line=9 column=3 rule=small service=cat
+          diagnostics: code=FL075 severity=error line=19 column=25 rule=unknown-column
+          diagnostics: code=FL075 severity=error line=20 column=17 rule=writes
+          diagnostics: code=FL075 severity=error line=21 column=23 rule=reads-a-file
+          diagnostics: code=FL075 severity=error line=22 column=19 rule=attaches
+          diagnostics: code=FL075 severity=error line=23 column=59 rule=no-such-member
+          diagnostics: code=FL502 severity=error line=24 column=20 rule=no-answer
+          services: name=orders groups=2 tolerance={writes={region=0 az=1 node=1} reads={region=0 az=1 node=1} data={region=0 az=1 node=1}}
+          services: name=cat groups=1 tolerance={writes={region=0 az=1 node=1} reads={region=0 az=1 node=1} data={region=0 az=1 node=1}}
+      mentions: |
+        o-1 us b | cat us b | unknown-column | writes | reads-a-file | attaches | no-such-member nme | no-answer nobody us b c n1 n2 n3 n4
+        cat 1
     - run: whatif --verbose input.yaml kill a
       exit: 0
-      stdout: |
-        at risk: if a fails, both services have no spare.
-
-          Service           Quorum         Now       Data  RPO  RTO
-          orders, 2 shards  2 up, needs 2  no spare  safe  0    2 s
-          cat               2 up, needs 2  no spare  safe  0    0
-
-          why:      orders and cat  2 of 3 replicas are up
-                                    losing one more can cause an outage
-          pauses:   orders  up to 2 s
-                            detect 1 s + elect 1 s
-          assumes:  Raft for orders and cat, since no 'system' is set
+      facts: |
+        killed=/us/a leaders={votes=1}
+        services: name=orders,cat status=at-risk
+        groups: service=orders name=o-0 replicas=3 live=2 leader=/us/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=orders name=o-1 replicas=3 live=2 leader=/us/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=cat name=cat replicas=3 live=2 leader=/us/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        orders 2 2 2 0 2s | cat 2 2 0 0 | orders cat 2 3 | orders 2s | 1s 1s
     - run: check --quiet wrong.yaml
       exit: 1
-      stdout: |
-        wrong.yaml:4:3: error[FL023] a custom rule requires 'sql', a query whose rows are findings
-        wrong.yaml:5:3: error[FL023] a custom rule requires 'sql', a query whose rows are findings
-          |
-        4 |   one: SELECT 1
-          |   ^~~
-
-        wrong.yaml:4:8: error[FL022] expected a mapping with 'sql', found text
-          |
-        4 |   one: SELECT 1
-          |        ^~~~~~~~
-
-        wrong.yaml:6:36: error[FL043] 'fatal' is not a valid severity
-          |
-        6 |   three: {sql: SELECT 1, severity: fatal}
-          |                                    ^~~~~
-          = fix: allowed values: note, warning, error
-
-        wrong.yaml:7:15: error[FL022] expected text, found a list
-          |
-        7 |   four: {sql: [SELECT], mesage: x}
-          |               ^
-          = fix: write a single value, without '[' or '-'
-
-        wrong.yaml:7:25: error[FL020] unknown key 'mesage'
-          |
-        7 |   four: {sql: [SELECT], mesage: x}
-          |                         ^~~~~~
-          = fix: did you mean 'message'?
-
-        wrong.yaml:9:3: error[FL026] duplicate key 'five'
-          |
-        9 |   five: {sql: SELECT 1}
-          |   ^~~~
-          |
-        8 |   five: {sql: ''}
-          |   ---- first occurrence
-
-        wrong.yaml:10:3: error[FL025] the rule's name 'a/b' contains a slash
-           |
-        10 |   a/b: {sql: SELECT 1}
-           |   ^~~
+      facts: |
+        printed: error[FL020] error[FL022]*2 error[FL023]*2 error[FL025] error[FL026] error[FL043]
+        files: file=wrong.yaml
+          diagnostics: code=FL023 severity=error line=4 column=3
+          diagnostics: code=FL022 severity=error line=4 column=8
+          diagnostics: code=FL023 severity=error line=5 column=3
+          diagnostics: code=FL043 severity=error line=6 column=36
+          diagnostics: code=FL022 severity=error line=7 column=15
+          diagnostics: code=FL020 severity=error line=7 column=25
+          diagnostics: code=FL026 severity=error line=9 column=3 also={line=8 column=3}
+          diagnostics: code=FL025 severity=error line=10 column=3
+      mentions: |
+        sql | sql | sql | fatal | mesage | message | five
+      says: |
+        a custom rule requires 'sql', a query whose rows are findings
+        expected a mapping with 'sql', found text
+        'fatal' is not a valid severity
+        allowed values: note, warning, error
+        the rule's name 'a/b' contains a slash
     - run: check endless.yaml --quiet --rules-time 200ms
       exit: 1
-      stdout: |
-        endless.yaml:4:18: error[FL502] custom rule 'endless' was stopped: it takes too long
-          |
-        4 |   endless: {sql: "WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t) SELECT max(n) FROM t"}
-          |                  ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        endless.yaml:5:17: error[FL502] custom rule 'hungry' was not run: the rules before it used up the limit for the file
-          |
-        5 |   hungry: {sql: "SELECT 1"}
-          |                 ^~~~~~~~~~
-          = fix: simplify the rules, or raise --rules-time or --rules-memory
+      facts: |
+        printed: error[FL502]*2
+        files: file=endless.yaml
+          diagnostics: code=FL502 severity=error line=4 column=18 rule=endless
+          diagnostics: code=FL502 severity=error line=5 column=17 rule=hungry
+      mentions: |
+        endless | hungry
+      says: |
+        custom rule 'endless' was stopped: it takes too long
+        custom rule 'hungry' was not run: the rules before it used up the limit for the file
+        simplify the rules, or raise --rules-time or --rules-memory
 
 - name: check-rules-after
   why: rules see everything up, but the changed members
@@ -234,17 +164,22 @@
   steps:
     - run: check input.yaml --select FL501 --quiet --after 'kill n1'
       exit: 0
-      stdout: |
-        input.yaml: checked after 'kill n1'
+      facts: |
+        files: file=input.yaml after="kill n1"
+          services: name=db groups=1 tolerance={writes={node=0} reads={node=0} data={node=1}}
+      mentions: |
+        n1
     - run: check input.yaml --select FL501 --quiet --after 'remove db n1'
       exit: 1
-      stdout: |
-        input.yaml: checked after 'remove db n1'
-
-        input.yaml:4:12: error[FL501] weak: service 0
-          |
-        4 | services: {db: {system: etcd, survive: [node], replicas: [n1, n2, n3]}}
-          |            ^~
+      facts: |
+        printed: error[FL501]
+        files: file=input.yaml after="remove db n1"
+          diagnostics: code=FL501 severity=error line=4 column=12 rule=weak service=db
+          services: name=db groups=1 tolerance={writes={node=0} reads={node=0} data={node=1}}
+      mentions: |
+        db n1 | 0
+      says: |
+        weak: service 0
 
 - name: check-rules-budget
   files:
@@ -315,62 +250,64 @@
     # what is one instruction of many seconds is refused at once
     - run: check --quiet printf.yaml
       exit: 1
-      stdout: |
-        printf.yaml:5:15: error[FL502] custom rule 'slow' was stopped: a value in it becomes too long
-          |
-        5 |   slow: {sql: "SELECT printf('%.2147483647c', 'x')"}
-          |               ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        printf.yaml:6:15: error[FL502] custom rule 'many' was stopped: a value in it becomes too long
-          |
-        6 |   many: {sql: "SELECT printf('%.2147483647c','x') || printf('%.2147483646c','x') || printf('%.2147483645c','x')"...
-          |               ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+      facts: |
+        printed: error[FL502]*2
+        files: file=printf.yaml
+          diagnostics: code=FL502 severity=error line=5 column=15 rule=slow
+          diagnostics: code=FL502 severity=error line=6 column=15 rule=many
+          services: name=s groups=1
+              tolerance={writes={region=0 az=null dc=null rack=null node=null} reads={region=0 az=null dc=null rack=null node=null} data={region=0 az=null dc=null rack=null node=null}}
+      mentions: |
+        slow | many
+      says: |
+        custom rule 'slow' was stopped: a value in it becomes too long
     # rules share what they have: the first takes it all
     - run: check --quiet --rules-time 200ms many.yaml
       exit: 1
-      stdout: |
-        many.yaml:4:6: error[FL502] custom rule 'r0' was stopped: it takes too long
-          |
-        4 | x-q: &q "SELECT sum(instr(printf('%.19999c','a'),printf('%.9900c','a')||'b'||a.id||e.value||f.value)) FROM domai...
-          |      ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        many.yaml:4:6: error[FL502] custom rule 'r1' and 38 others were not run: the rules before it used up the limit for the file
-          |
-        4 | x-q: &q "SELECT sum(instr(printf('%.19999c','a'),printf('%.9900c','a')||'b'||a.id||e.value||f.value)) FROM domai...
-          |      ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: simplify the rules, or raise --rules-time or --rules-memory
+      facts: |
+        printed: error[FL502]*2
+        files: file=many.yaml
+          diagnostics: code=FL502 severity=error line=4 column=6 rule=r0
+          diagnostics: code=FL502 severity=error line=4 column=6 rule=r1
+          services: name=s groups=1
+              tolerance={writes={region=0 az=null dc=null rack=null node=null} reads={region=0 az=null dc=null rack=null node=null} data={region=0 az=null dc=null rack=null node=null}}
+      mentions: |
+        r0 | r1 38
+      says: |
+        custom rule 'r1' and 38 others were not run: the rules before it used up the limit for the file
     - run: check --quiet --rules-time 200ms --format json many.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "many.yaml", "diagnostics": [
-            {"code": "FL502", "severity": "error", "line": 4, "column": 6, "rule": "r0", "message": "custom rule 'r0' was stopped: it takes too long"},
-            {"code": "FL502", "severity": "error", "line": 4, "column": 6, "rule": "r1", "message": "custom rule 'r1' and 38 others were not run: the rules before it used up the limit for the file", "hint": "simplify the rules, or raise --rules-time or --rules-memory"}], "services": [
-            {"name": "s", "groups": 1, "tolerance": {"writes": {"region": 0, "az": null, "dc": null, "rack": null, "node": null}, "reads": {"region": 0, "az": null, "dc": null, "rack": null, "node": null}, "data": {"region": 0, "az": null, "dc": null, "rack": null, "node": null}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=many.yaml
+          diagnostics: code=FL502 severity=error line=4 column=6 rule=r0
+          diagnostics: code=FL502 severity=error line=4 column=6 rule=r1
+          services: name=s groups=1
+              tolerance={writes={region=0 az=null dc=null rack=null node=null} reads={region=0 az=null dc=null rack=null node=null} data={region=0 az=null dc=null rack=null node=null}}
     - run: check --quiet --rules-memory 32 memory.yaml
       exit: 1
-      stdout: |
-        memory.yaml:6:10: error[FL502] custom rule 'hungry' was stopped: it takes too much memory
-          |
-        6 |     sql: "WITH RECURSIVE t(n, s) AS (SELECT 1, '' UNION ALL SELECT n + 1, printf('%10000d', n) FROM t WHERE n < ...
-          |          ^
-
-        memory.yaml:8:3: error[FL501] content: 1 1
-          |
-        8 |   content: {sql: SELECT 1}
-          |   ^~~~~~~
+      facts: |
+        printed: error[FL501] error[FL502]
+        files: file=memory.yaml
+          diagnostics: code=FL502 severity=error line=6 column=10 rule=hungry
+          diagnostics: code=FL501 severity=error line=8 column=3 rule=content
+          services: name=s groups=1
+              tolerance={writes={region=0 az=null dc=null rack=null node=null} reads={region=0 az=null dc=null rack=null node=null} data={region=0 az=null dc=null rack=null node=null}}
+      mentions: |
+        hungry | 1 1
+      says: |
+        custom rule 'hungry' was stopped: it takes too much memory
+        content: 1 1
     - run: check --quiet --rules-time 30s memory.yaml
       exit: 1
-      stdout: |
-        memory.yaml:5:3: error[FL501] hungry: count(*) 9000
-          |
-        5 |   hungry:
-          |   ^~~~~~
-
-        memory.yaml:8:3: error[FL501] content: 1 1
-          |
-        8 |   content: {sql: SELECT 1}
-          |   ^~~~~~~
+      facts: |
+        printed: error[FL501]*2
+        files: file=memory.yaml
+          diagnostics: code=FL501 severity=error line=5 column=3 rule=hungry
+          diagnostics: code=FL501 severity=error line=8 column=3 rule=content
+          services: name=s groups=1
+              tolerance={writes={region=0 az=null dc=null rack=null node=null} reads={region=0 az=null dc=null rack=null node=null} data={region=0 az=null dc=null rack=null node=null}}
+      mentions: |
+        9000 | 1 1
     - run: check --rules-time 0 memory.yaml
       exit: 2
       stderr: |

@@ -68,165 +68,133 @@
         try 'faultline explain --help'
     - run: check input.yaml settings.txt --quiet
       exit: 0
-      stdout: |
-        input.yaml:5:3: warning[FL096] 'synchronous_commit' should be on, but is off in the export
-          |
-        5 |   shop: {system: postgres-sync, replicas: [db1, db2, db3]}
-          |   ^~~~
-          --> settings.txt:6:10
-          |
-        6 | Settings|synchronous_commit=off
-          |          ------------------ set here
-          = why: the newest commits are only on the primary, and lost with it
-          = fix: correct it there, or set 'synchronous_commit' here, so that results are right
-
-        input.yaml:6:3: warning[FL096] 'synchronous_standby_names' should be ANY 2 (..., but is ANY 1 (db2, db3) in the export
-          |
-        6 |   crm: {system: postgres-sync, synchronous_commit: local, copies: 3, replicas: [db1, db2, db3]}
-          |   ^~~
-          --> settings.txt:8:1
-          |
-        8 | synchronous_standby_names|ANY 1 (db2, db3)
-          | ------------------------- set here
-          = why: without names, no commit waits for a standby
-          = fix: correct it there, or set 'synchronous_standby_names' here, so that results are right
-
-        input.yaml:6:52: warning[FL096] 'synchronous_commit' should be local, but is on in the export
-          |
-        6 |   crm: {system: postgres-sync, synchronous_commit: local, copies: 3, replicas: [db1, db2, db3]}
-          |                                                    ^~~~~
-          --> settings.txt:3:1
-          |
-        3 | synchronous_commit|on
-          | ------------------ set here
-          = why: the newest commits are only on the primary, and lost with it
-          = fix: correct it there, or set 'synchronous_commit' here, so that results are right
-
-        input.yaml:7:3: warning[FL096] 'save' should be not empty, but is empty in the export
-           |
-         7 |   cache: {system: redis-sentinel, replicas: [db1, db2]}
-           |   ^~~~~
-           --> settings.txt:18:1
-           |
-        18 | save
-           | ---- set here
-           = why: without snapshots and append-only file, a primary that restarts is empty, and its replicas copy that
-           = fix: correct it there, or set 'save' here, so that results are right
+      facts: |
+        printed: warning[FL096]*4
+        files: file=input.yaml
+          diagnostics: code=FL096 severity=warning line=5 column=3 also={file=settings.txt line=6 column=10}
+          diagnostics: code=FL096 severity=warning line=6 column=3 also={file=settings.txt line=8 column=1}
+          diagnostics: code=FL096 severity=warning line=6 column=52 also={file=settings.txt line=3 column=1}
+          diagnostics: code=FL096 severity=warning line=7 column=3 also={file=settings.txt line=18 column=1}
+          diagnostics: code=FL420 severity=note line=7 column=3 service=cache
+          services: name=shop groups=1 tolerance={writes={az=0 node=0} reads={az=2 node=2} data={az=1 node=1}}
+          services: name=crm groups=1 tolerance={writes={az=0 node=0} reads={az=2 node=2} data={az=0 node=0}}
+          services: name=cache groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=0 node=0}}
+      mentions: |
+        synchronous_commit | 6 10 | synchronous_commit | synchronous_standby_names 2 1 db2 db3 | 8 1 | synchronous_standby_names
+        synchronous_commit | 3 1 | synchronous_commit | save | 18 1 | save
+      says: |
+        'synchronous_commit' should be on, but is off in the export
+        the newest commits are only on the primary, and lost with it
+        correct it there, or set 'synchronous_commit' here, so that results are right
+        'synchronous_standby_names' should be ANY 2 (..., but is ANY 1 (db2, db3) in the export
+        without names, no commit waits for a standby
+        'synchronous_commit' should be local, but is on in the export
+        'save' should be not empty, but is empty in the export
+        without snapshots and append-only file, a primary that restarts is empty, and its replicas copy that
     - run: check settings.txt
       exit: 1
-      stdout: |
-        settings.txt: error[FL092] the file has only settings
-          = fix: add the placement file or the cluster's other exports
-
-          more:  faultline explain FL092
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL092]
+        files: file=settings.txt
+          diagnostics: code=FL092 severity=error file=settings.txt
+      says: |
+        the file has only settings
+        add the placement file or the cluster's other exports
     - run: import patroni.json wiki.txt
       exit: 0
-      stdout: |
-        # faultline import patroni.json wiki.txt
+      facts: |
+        printed: note*4
         faultline: 1
         title: Patroni, from patroni.json
         levels: [node]
-
         topology: [wiki-1, wiki-2, wiki-3, wiki-4]
-
         services:
           wiki:
             system: postgres-patroni-sync
             synchronous_commit: local
             synchronous_mode: true
-            survive: {writes: [node], reads: [node]} # default requirement
+            survive: {writes: [node], reads: [node]}
             replicas:
               - wiki-2
               - {at: wiki-1, role: standby}
               - {at: wiki-3, role: voter}
               - {at: wiki-4, role: learner}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill wiki-1
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           patroni-ttl:
-            text: members that failed less than Patroni's ttl (30 s) ago, which it still lists as running
             reading: none
-            fix: name all members after 'connect patroni', so that each is asked
-      stderr: |
+      mentions: |
+        1 4 | 1 | wiki-1 as-found 1 | ttl 30s 1 | ttl 30s
+      says: |
         patroni.json: Patroni, patronictl list: 1 shard, 4 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
         note: the consensus store that elects the leader is missing: import it and add 'needs: {etcd: read-only}' (patroni.json:1)
-        note: wiki-1 was down when the export was made; scenario 'as-found' starts with it down (patroni.json:1)
         note: a member that fails disappears from this list after the 'ttl' (default: 30 s): check that all are in it (patroni.json:1)
+        text: members that failed less than Patroni's ttl (30 s) ago, which it still lists as running
+        fix: name all members after 'connect patroni', so that each is asked
     - run: can patroni.json wiki.txt kill wiki-2 --pause 1m
       exit: 1
-      stdout: |
-        no: wiki-2 can't be killed. wiki would lose writes.
-
-          Service  Quorum         Then      Data
-          wiki     1 up, needs 1  no spare  LOST 30 s
-
-          already down:  wiki-1
-          why:           it went on without the replicas that had its latest writes
-          first:         hand over wiki: patronictl switchover
+      facts: |
+        verdict: no
+        now={down=/wiki-1 writes=0 reads=0 data=0 next={data={groups=1 domain=/wiki-2}}} unasked=/wiki-2,/wiki-3,/wiki-4 answer=no
+        stops: service=wiki name=wiki harm=recent-writes
+        first: do=hand-over service=wiki name=wiki shards=1 command="patronictl switchover"
+        doubts: id=patroni-ttl reading=none
+        doubts: id=postgres-patroni-sync-etcd service=wiki reading=service run="etcdctl member list -w json"
+      mentions: |
+        wiki 1 1 30s | wiki-1 | wiki
     # settings of a service that the exports or the file don't have
     - run: can patroni.json other-name.txt drain wiki-2
       exit: 1
-      stdout: |
-        no: can't tell whether wiki-2 can be drained.
-
-          Service  Quorum              Then      In doubt
-          wiki     1 in sync, needs 1  no spare  (2)
-
-          already down:  wiki-1
-          unknown:       (1)  some settings are for a service that the exports don't have
-                         (2)  wiki needs a majority of the servers of its consensus store, which the exports don't show
-          risk:          (1)  if a shard that isn't listed has no spare, it would stop
-                         (2)  if they run on the same machines, they could lose their quorum
-          find out:      (1)  write the name that the service has here, as the warning says
-                              or, if you know better, add: --assume unused-settings
-                         (2)  run: etcdctl member list -w json
-                              or, if you know better, add:
-                                --assume postgres-patroni-sync-etcd
-      stderr: |
-        other-name.txt:1:1: warning[FL099] no service has the name of these settings, so they are not used
-          |
-        1 | + : payments
-          | ^
-          = fix: write the name that the service has here: '+ : wiki'
+      facts: |
+        verdict: no
+        printed: warning[FL099]
+        now={down=/wiki-1 writes=0 reads=0 data=0} unasked=/wiki-2,/wiki-3,/wiki-4 answer=unknown
+        doubts: id=unused-settings reading=more decides=true
+        doubts: id=postgres-patroni-sync-etcd service=wiki reading=service run="etcdctl member list -w json" decides=true
+        doubts: id=patroni-ttl reading=none
+      mentions: |
+        wiki | wiki 1 1 2 | wiki-1 | 1 | 2 wiki | 1 | 2 | 1 | 2
+      says: |
+        no service has the name of these settings, so they are not used
+        write the name that the service has here: '+ : wiki'
+        some settings are for a service that the exports don't have
+        wiki needs a majority of the servers of its consensus store, which the exports don't show
+        if a shard that isn't listed has no spare, it would stop
+        if they run on the same machines, they could lose their quorum
+        write the name that the service has here, as the warning says
+        or, if you know better, add: --assume unused-settings
+        run: etcdctl member list -w json
+        --assume postgres-patroni-sync-etcd
     - run: check input.yaml other-name.txt --quiet --select FL099
       exit: 0
-      stdout: |
-        other-name.txt:1:1: warning[FL099] no service has the name of these settings, so they are not used
-          |
-        1 | + : payments
-          | ^
-          = fix: write the name that the service has here: '+ : shop'
+      facts: |
+        printed: warning[FL099]
+        files: file=input.yaml
+          diagnostics: code=FL099 severity=warning file=other-name.txt line=1 column=1
+          services: name=shop groups=1 tolerance={writes={az=0 node=0} reads={az=2 node=2} data={az=1 node=1}}
+          services: name=crm groups=1 tolerance={writes={az=0 node=0} reads={az=2 node=2} data={az=0 node=0}}
+          services: name=cache groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=0 node=0}}
+      mentions: |
+        shop
     # topics of a service that names none
     - run: check machines.yaml topics.txt --quiet --select FL096
       exit: 0
-      stdout: |
-        machines.yaml:5:3: warning[FL096] 'unclean.leader.election.enable' should be false, but is true in the export
-          |
-        5 |   kafka: {system: kafka, min.insync.replicas: 2, replicas: [a1, b1, c1]}
-          |   ^~~~~
-          --> topics.txt:5:3
-          |
-        5 |   unclean.leader.election.enable=true sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:unclean.leader.election.ena...
-          |   ------------------------------ set here
-          = why: a replica that lacks acknowledged records becomes leader, and they are lost
-          = fix: correct it there, or set 'unclean.leader.election.enable' here, so that results are right
-
-        machines.yaml:5:47: warning[FL096] 'min.insync.replicas' should be 2, but is 1 in the export
-          |
-        5 |   kafka: {system: kafka, min.insync.replicas: 2, replicas: [a1, b1, c1]}
-          |                                               ^
-          --> topics.txt:4:3
-          |
-        4 |   min.insync.replicas=1 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:min.insync.replicas=1}
-          |   ------------------- set here
-          = why: with a lower value, one broker may have the only copy; with a higher one, writes stop earlier
-          = fix: correct it there, or set 'min.insync.replicas' here, so that results are right
+      facts: |
+        printed: warning[FL096]*2
+        files: file=machines.yaml
+          diagnostics: code=FL096 severity=warning line=5 column=3 also={file=topics.txt line=5 column=3}
+          diagnostics: code=FL096 severity=warning line=5 column=47 also={file=topics.txt line=4 column=3}
+          services: name=kafka groups=1 tolerance={writes={az=1 node=1} reads={az=2 node=2} data={az=2 node=2}}
+      mentions: |
+        unclean.leader.election.enable | 5 3 | unclean.leader.election.enable | min.insync.replicas 2 1 | 4 3 | min.insync.replicas
+      says: |
+        'unclean.leader.election.enable' should be false, but is true in the export
+        a replica that lacks acknowledged records becomes leader, and they are lost
+        'min.insync.replicas' should be 2, but is 1 in the export
+        with a lower value, one broker may have the only copy; with a higher one, writes stop earlier
     - run: import --how redis
       exit: 0
       stdout: |
@@ -282,38 +250,34 @@
     # a value in nanoseconds, in JSON with a line for each key
     - run: check streams.yaml streams.txt --quiet --select FL096
       exit: 0
-      stdout: |
-        streams.yaml:4:3: warning[FL096] 'storage' should be file, but is memory in the export
-          |
-        4 |   streams: {system: nats-jetstream, replicas: [n1, n2, n3]}
-          |   ^~~~~~~
-          --> streams.txt:4:4
-          |
-        4 |   "storage": "memory",
-          |    ------- set here
-          = why: a stream in memory is empty after most of its servers have restarted at once
-          = fix: correct it there, or set 'storage' here, so that results are right
-
-        streams.yaml:4:3: warning[FL096] 'sync_interval' should be 120000000000, but is 600000000000 in the export
-          |
-        4 |   streams: {system: nats-jetstream, replicas: [n1, n2, n3]}
-          |   ^~~~~~~
-          --> streams.txt:3:4
-          |
-        3 |   "sync_interval": 600000000000,
-          |    ------------- set here
-          = why: if most servers lose power, they lose more or fewer messages; the value is in nanoseconds
-          = fix: correct it there, or set 'sync_interval' here, so that results are right
+      facts: |
+        printed: warning[FL096]*2
+        files: file=streams.yaml
+          diagnostics: code=FL096 severity=warning line=4 column=3 also={file=streams.txt line=4 column=4}
+          diagnostics: code=FL096 severity=warning line=4 column=3 also={file=streams.txt line=3 column=4}
+          services: name=streams groups=1
+              tolerance={writes={node=1 region=null az=null dc=null rack=null} reads={node=1 region=null az=null dc=null rack=null} data={node=1 region=null az=null dc=null rack=null}}
+      mentions: |
+        storage | 4 4 | storage | sync_interval 120000000000 600000000000 | 3 4 | sync_interval
+      says: |
+        'storage' should be file, but is memory in the export
+        a stream in memory is empty after most of its servers have restarted at once
+        if most servers lose power, they lose more or fewer messages; the value is in nanoseconds
     - run: check ../import-nats/quay-1.json ../import-nats/quay-2.json streams.txt --quiet --select FL096
       exit: 0
-      stdout: |
-        streams.txt:3:4: warning[FL096] 'sync_interval' is 600000000000, which can't be imported, so results are those for 120000000000
-          |
-        3 |   "sync_interval": 600000000000,
-          |    ^~~~~~~~~~~~~
-          = fix: set 'sync_interval' in a placement file
-
-        ../import-nats/quay-1.json: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with another file
+      facts: |
+        printed: note[FL093] warning[FL096]
+        files: file="../import-nats/quay-1.json ../import-nats/quay-2.json streams.txt"
+            now={down=/quay-4 stopped=1 writes=0 reads=0 data=0 next={writes={groups=3 domain=/quay-1} reads={groups=3 domain=/quay-1} data={groups=1 domain=/quay-1}}}
+          diagnostics: code=FL093 severity=note file=../import-nats/quay-1.json
+          diagnostics: code=FL096 severity=warning file=streams.txt line=3 column=4
+          services: name=streams groups=3 tolerance={writes={server=0} reads={server=0} data={server=0}}
+      mentions: |
+        sync_interval 600000000000 120000000000 | sync_interval | quay-1.json
+      says: |
+        'sync_interval' is 600000000000, which can't be imported, so results are those for 120000000000
+        set 'sync_interval' in a placement file
+        no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with another file
 
 - name: check-fail-on
   files:
@@ -323,64 +287,112 @@
   steps:
     - run: check -q --fail-on error ../shop/input.yaml
       exit: 1
-      stdout: |
-        ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
-           |
-        32 |     survive: [az]
-           |               ^~
-           = why: it has all its replicas there
-           = fix: move carts-0 from n2 to n5
-           = and: move carts-0 from n3 to n6
+      facts: |
+        printed: error[FL201] error[FL202]
+        files: file=../shop/input.yaml
+          diagnostics: code=FL407 severity=note line=29 column=3 service=carts group=carts-0
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL201 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL202 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          services: name=orders groups=3
+              tolerance={writes={region=0 az=1 dc=1 rack=1 node=1} reads={region=0 az=1 dc=1 rack=1 node=1} data={region=0 az=1 dc=1 rack=1 node=1}}
+          services: name=carts groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=1} reads={region=0 az=0 dc=0 rack=0 node=1} data={region=0 az=0 dc=0 rack=0 node=1}}
+          services: name=archive groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
+      mentions: |
+        carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6
     - run: check -q --fail-on warning ../shop/input.yaml
       exit: 1
-      stdout: |
-        ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
-           |
-        32 |     survive: [az]
-           |               ^~
-           = why: it has all its replicas there
-           = fix: move carts-0 from n2 to n5
-           = and: move carts-0 from n3 to n6
+      facts: |
+        printed: error[FL201] error[FL202]
+        files: file=../shop/input.yaml
+          diagnostics: code=FL407 severity=note line=29 column=3 service=carts group=carts-0
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL201 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL202 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          services: name=orders groups=3
+              tolerance={writes={region=0 az=1 dc=1 rack=1 node=1} reads={region=0 az=1 dc=1 rack=1 node=1} data={region=0 az=1 dc=1 rack=1 node=1}}
+          services: name=carts groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=1} reads={region=0 az=0 dc=0 rack=0 node=1} data={region=0 az=0 dc=0 rack=0 node=1}}
+          services: name=archive groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
+      mentions: |
+        carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6
     - run: check -q --fail-on note ../shop/input.yaml
       exit: 1
-      stdout: |
-        ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
-           |
-        32 |     survive: [az]
-           |               ^~
-           = why: it has all its replicas there
-           = fix: move carts-0 from n2 to n5
-           = and: move carts-0 from n3 to n6
-
-        ../shop/input.yaml:29:3: note[FL407] 'carts-0' spans only two racks
-           |
-        29 |   carts:
-           |   ^~~~~
-           = why: losing one of them stops writes
-           = fix: move carts-0 from n2 to n5
-           = and: move carts-0 from n3 to n6
+      facts: |
+        printed: error[FL201] error[FL202] note[FL407]
+        files: file=../shop/input.yaml
+          diagnostics: code=FL407 severity=note line=29 column=3 service=carts group=carts-0
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL201 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL202 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          services: name=orders groups=3
+              tolerance={writes={region=0 az=1 dc=1 rack=1 node=1} reads={region=0 az=1 dc=1 rack=1 node=1} data={region=0 az=1 dc=1 rack=1 node=1}}
+          services: name=carts groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=1} reads={region=0 az=0 dc=0 rack=0 node=1} data={region=0 az=0 dc=0 rack=0 node=1}}
+          services: name=archive groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
+      mentions: |
+        carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6 | carts-0 | carts-0 n2 n5 | carts-0 n3 n6
     - run: check -q --fail-on never ../shop/input.yaml
       exit: 0
-      stdout: |
-        ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
-           |
-        32 |     survive: [az]
-           |               ^~
-           = why: it has all its replicas there
-           = fix: move carts-0 from n2 to n5
-           = and: move carts-0 from n3 to n6
+      facts: |
+        printed: error[FL201] error[FL202]
+        files: file=../shop/input.yaml
+          diagnostics: code=FL407 severity=note line=29 column=3 service=carts group=carts-0
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL201 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          diagnostics: code=FL202 severity=error line=32 column=15 service=carts group=carts-0 domains=/eu/eu-1
+            advice: kind=change
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-1/n2 to=/eu/eu-2/dc-b/rack-1/n5 role=voter
+              edits: do=move service=carts shard=carts-0 from=/eu/eu-1/dc-a/rack-2/n3 to=/eu/eu-3/dc-c/rack-1/n6 role=voter
+          services: name=orders groups=3
+              tolerance={writes={region=0 az=1 dc=1 rack=1 node=1} reads={region=0 az=1 dc=1 rack=1 node=1} data={region=0 az=1 dc=1 rack=1 node=1}}
+          services: name=carts groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=1} reads={region=0 az=0 dc=0 rack=0 node=1} data={region=0 az=0 dc=0 rack=0 node=1}}
+          services: name=archive groups=1
+              tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
+      mentions: |
+        carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6
     - run: check -q --fail-on never broken.yaml
       exit: 0
-      stdout: |
-        broken.yaml:2:1: error[FL020] unknown key 'topolgy'
-          |
-        2 | topolgy: {}
-          | ^~~~~~~
-          = fix: did you mean 'topology'?
+      facts: |
+        printed: error[FL020]
+        files: file=broken.yaml
+          diagnostics: code=FL020 severity=error line=2 column=1
+      mentions: |
+        topolgy | topology
     - run: check -q --fail-on note ../one-group/input.yaml
       exit: 0
       stdout: ''
@@ -428,106 +440,80 @@
     # comments that silence findings, and those that don't
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml:17:15: error[FL201] 'no-reason' stops if z1 fails
-        input.yaml:17:15: error[FL202] 'no-reason' loses recent writes if z1 fails
-           = why: it has 1 of 3 replicas left, and needs 2 to write
-           = lacks: a third AZ for no-reason, to move 1 replica
-
-        input.yaml:17:24: note[FL413] ignore comment has no effect: no reason given
-           |
-        17 |     survive: [az]      # faultline:ignore FL201
-           |                        ^~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: add a reason: '-- reason'
-
-        input.yaml:19:3: note[FL413] ignore comment has no effect: unknown rule code 'FL4O1'; did you mean 'FL401'?
-           |
-        19 |   # faultline:ignore FL4O1 -- not a code
-           |   ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: list full codes, separated by commas, between 'faultline:ignore' and '--'
-
-        input.yaml:20:3: note[FL407] 'four' spans only two AZs
-
-        input.yaml:22:3: note[FL413] ignore comment has no effect: no code given
-           |
-        22 |   # faultline:ignore -- no code
-           |   ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: write the code of a finding: '# faultline:ignore FL401 -- reason'
-
-        input.yaml:23:3: note[FL413] ignore comment has no effect: FL020 is a file error and can't be ignored
-           |
-        23 |   # faultline:ignore FL020 -- the file's own
-           |   ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: fix the file
-
-        input.yaml:24:3: note[FL414] unused ignore comment: there is no FL201 on line 25
-           |
-        24 |   # faultline:ignore FL201 -- nothing there
-           |   ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: remove FL201 from the comment
-
-        input.yaml:26:3: note[FL401] 'x # faultline:ignore FL401 -- in a scalar' has an even number of voters
-        input.yaml:27:3: note[FL401] 'y' has an even number of voters
-           |
-        26 |   "x # faultline:ignore FL401 -- in a scalar": {replicas: [b, d]}
-           |   ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = why: 2 voters tolerate no more failures than 1
-                  it has no 'system', so it counts as a Raft group
-           = fix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address
-
-        input.yaml:30:13: note[FL414] unused ignore comment: there is no FL501 on line 30
-           |
-        30 |     sql: |  # faultline:ignore FL501 -- nothing on this line
-           |             ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-           = fix: remove FL501 from the comment
-
-          If one fails                               node          az    region
-          one                                        pauses 2 s  ✕ DOWN  DOWN
-          two                                        pauses 2 s  ✕ DOWN  DOWN
-          no-reason                                  pauses 2 s  ✕ DOWN  DOWN
-          four                                       pauses 2 s    DOWN  DOWN
-          even                                       DOWN          DOWN  DOWN
-          x # faultline:ignore FL401 -- in a scalar  DOWN          DOWN  DOWN
-          y                                          DOWN          DOWN  DOWN
-
-          assumes:  for one, two, no-reason, four and 3 more, the system is raft, which needs a majority, since 'system' is not set
-          more:     faultline explain FL401 FL413 FL414
-                    --verbose shows each finding in its file
-
-        failed: 3 of 4 requirements are missed (9 notes, 7 suppressed)
+      facts: |
+        verdict: failed
+        printed: error[FL201] error[FL202] note[FL401]*2 note[FL407] note[FL413]*4 note[FL414]*2
+        files: file=input.yaml
+          diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
+            advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
+            advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+          diagnostics: code=FL413 severity=note line=17 column=24
+          diagnostics: code=FL413 severity=note line=19 column=3
+          diagnostics: code=FL407 severity=note line=20 column=3 service=four group=four
+            advice: kind=lacks lacks={service=four level=az count=1 replicas=0 moves=0}
+          diagnostics: code=FL413 severity=note line=22 column=3
+          diagnostics: code=FL413 severity=note line=23 column=3
+          diagnostics: code=FL414 severity=note line=24 column=3
+          diagnostics: code=FL401 severity=note line=26 column=3 service="x # faultline:ignore FL401 -- in a scalar"
+              group="x # faultline:ignore FL401 -- in a scalar"
+          diagnostics: code=FL401 severity=note line=27 column=3 service=y group=y
+          diagnostics: code=FL414 severity=note line=30 column=13
+          suppressed: code=FL406 severity=note line=5 column=3
+              reason="the second region comes in May: # faultline:ignore FL201 -- is a part of the reason"
+          suppressed: code=FL201 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
+          suppressed: code=FL202 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
+          suppressed: code=FL201 severity=error line=14 column=15 service=two group=two domains=/r/z1
+              reason="a comment in between does not part them"
+          suppressed: code=FL202 severity=error line=14 column=15 service=two group=two domains=/r/z1 reason="both are about the next line"
+          suppressed: code=FL401 severity=note line=20 column=3 service=four group=four reason="beside a key"
+          suppressed: code=FL401 severity=note line=25 column=3 service=even group=even
+              reason="a pair; # faultline:ignore FL402 -- not this"
+          services: name=one,two,no-reason groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+          services: name=four groups=1 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=1 node=2}}
+          services: name=even,"x # faultline:ignore FL401 -- in a scalar",y groups=1
+              tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        no-reason z1 | no-reason z1 | 1 3 2 | no-reason 1 | FL4O1 FL401 | four | FL401 | FL020 | FL201 25 | FL201 | FL401 even | y even
+        2 1 | system | system system | FL501 30 | FL501 | 2s | 2s | no-reason 2s | four 2s | even | FL401 | y
+      says: |
+        'x # faultline:ignore FL401 -- in a scalar' has an even number of voters
+        for one, two, no-reason, four and 3 more, the system is raft, which needs a majority, since 'system' is not set
     - run: check --format json input.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL201", "severity": "error", "line": 17, "column": 15, "service": "no-reason", "group": "no-reason", "domains": ["/r/z1"], "message": "'no-reason' stops if z1 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third AZ for no-reason, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "no-reason", "level": "az", "count": 1, "inside": "/r", "replicas": 0, "moves": 1}}]},
-            {"code": "FL202", "severity": "error", "line": 17, "column": 15, "service": "no-reason", "group": "no-reason", "domains": ["/r/z1"], "message": "'no-reason' loses recent writes if z1 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third AZ for no-reason, to move 1 replica", "advice": [
-              {"kind": "lacks", "lacks": {"service": "no-reason", "level": "az", "count": 1, "inside": "/r", "replicas": 0, "moves": 1}}]},
-            {"code": "FL413", "severity": "note", "line": 17, "column": 24, "message": "ignore comment has no effect: no reason given", "hint": "add a reason: '-- reason'"},
-            {"code": "FL413", "severity": "note", "line": 19, "column": 3, "message": "ignore comment has no effect: unknown rule code 'FL4O1'; did you mean 'FL401'?", "hint": "list full codes, separated by commas, between 'faultline:ignore' and '--'"},
-            {"code": "FL407", "severity": "note", "line": 20, "column": 3, "service": "four", "group": "four", "message": "'four' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "get a third AZ for four", "advice": [
-              {"kind": "lacks", "lacks": {"service": "four", "level": "az", "count": 1, "replicas": 0, "moves": 0}}]},
-            {"code": "FL413", "severity": "note", "line": 22, "column": 3, "message": "ignore comment has no effect: no code given", "hint": "write the code of a finding: '# faultline:ignore FL401 -- reason'"},
-            {"code": "FL413", "severity": "note", "line": 23, "column": 3, "message": "ignore comment has no effect: FL020 is a file error and can't be ignored", "hint": "fix the file"},
-            {"code": "FL414", "severity": "note", "line": 24, "column": 3, "message": "unused ignore comment: there is no FL201 on line 25", "hint": "remove FL201 from the comment"},
-            {"code": "FL401", "severity": "note", "line": 26, "column": 3, "service": "x # faultline:ignore FL401 -- in a scalar", "group": "x # faultline:ignore FL401 -- in a scalar", "message": "'x # faultline:ignore FL401 -- in a scalar' has an even number of voters", "details": ["2 voters tolerate no more failures than 1", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address"},
-            {"code": "FL401", "severity": "note", "line": 27, "column": 3, "service": "y", "group": "y", "message": "'y' has an even number of voters", "details": ["2 voters tolerate no more failures than 1", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address"},
-            {"code": "FL414", "severity": "note", "line": 30, "column": 13, "message": "unused ignore comment: there is no FL501 on line 30", "hint": "remove FL501 from the comment"}], "suppressed": [
-            {"code": "FL406", "severity": "note", "line": 5, "column": 3, "message": "r is the only region", "details": ["nothing in it can survive its failure"], "hint": "add another region to the topology", "alternative": "require only narrower levels", "reason": "the second region comes in May: # faultline:ignore FL201 -- is a part of the reason"},
-            {"code": "FL201", "severity": "error", "line": 8, "column": 15, "service": "one", "group": "one", "domains": ["/r/z1"], "message": "'one' stops if z1 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "reason": "until z3 is built ::error::"},
-            {"code": "FL202", "severity": "error", "line": 8, "column": 15, "service": "one", "group": "one", "domains": ["/r/z1"], "message": "'one' loses recent writes if z1 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "reason": "until z3 is built ::error::"},
-            {"code": "FL201", "severity": "error", "line": 14, "column": 15, "service": "two", "group": "two", "domains": ["/r/z1"], "message": "'two' stops if z1 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "reason": "a comment in between does not part them"},
-            {"code": "FL202", "severity": "error", "line": 14, "column": 15, "service": "two", "group": "two", "domains": ["/r/z1"], "message": "'two' loses recent writes if z1 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "reason": "both are about the next line"},
-            {"code": "FL401", "severity": "note", "line": 20, "column": 3, "service": "four", "group": "four", "message": "'four' has an even number of voters", "details": ["4 voters tolerate no more failures than 3", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address", "reason": "beside a key"},
-            {"code": "FL401", "severity": "note", "line": 25, "column": 3, "service": "even", "group": "even", "message": "'even' has an even number of voters", "details": ["2 voters tolerate no more failures than 1", "it has no 'system', so it counts as a Raft group"], "hint": "set 'system: stateless' for an app, or 'system: keepalived' for a shared address", "reason": "a pair; # faultline:ignore FL402 -- not this"}], "services": [
-            {"name": "one", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 0, "node": 1}}},
-            {"name": "two", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 0, "node": 1}}},
-            {"name": "no-reason", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 0, "node": 1}}},
-            {"name": "four", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 1}, "reads": {"region": 0, "az": 0, "node": 1}, "data": {"region": 0, "az": 1, "node": 2}}},
-            {"name": "even", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}},
-            {"name": "x # faultline:ignore FL401 -- in a scalar", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}},
-            {"name": "y", "groups": 1, "tolerance": {"writes": {"region": 0, "az": 0, "node": 0}, "reads": {"region": 0, "az": 0, "node": 0}, "data": {"region": 0, "az": 1, "node": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 9, "suppressed": 7}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
+            advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
+            advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+          diagnostics: code=FL413 severity=note line=17 column=24
+          diagnostics: code=FL413 severity=note line=19 column=3
+          diagnostics: code=FL407 severity=note line=20 column=3 service=four group=four
+            advice: kind=lacks lacks={service=four level=az count=1 replicas=0 moves=0}
+          diagnostics: code=FL413 severity=note line=22 column=3
+          diagnostics: code=FL413 severity=note line=23 column=3
+          diagnostics: code=FL414 severity=note line=24 column=3
+          diagnostics: code=FL401 severity=note line=26 column=3 service="x # faultline:ignore FL401 -- in a scalar"
+              group="x # faultline:ignore FL401 -- in a scalar"
+          diagnostics: code=FL401 severity=note line=27 column=3 service=y group=y
+          diagnostics: code=FL414 severity=note line=30 column=13
+          suppressed: code=FL406 severity=note line=5 column=3
+              reason="the second region comes in May: # faultline:ignore FL201 -- is a part of the reason"
+          suppressed: code=FL201 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
+          suppressed: code=FL202 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
+          suppressed: code=FL201 severity=error line=14 column=15 service=two group=two domains=/r/z1
+              reason="a comment in between does not part them"
+          suppressed: code=FL202 severity=error line=14 column=15 service=two group=two domains=/r/z1 reason="both are about the next line"
+          suppressed: code=FL401 severity=note line=20 column=3 service=four group=four reason="beside a key"
+          suppressed: code=FL401 severity=note line=25 column=3 service=even group=even
+              reason="a pair; # faultline:ignore FL402 -- not this"
+          services: name=one,two,no-reason groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+          services: name=four groups=1 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=1 node=2}}
+          services: name=even,"x # faultline:ignore FL401 -- in a scalar",y groups=1
+              tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
     - run: check --format sarif input.yaml
       exit: 1
       stdout: |
@@ -702,35 +688,36 @@
         </testsuites>
     - run: check --quiet broken.yaml
       exit: 1
-      stdout: |
-        broken.yaml:2:1: error[FL020] unknown key 'x'
-          |
-        2 | x: 1   # faultline:ignore FL020 -- an error of the file
-          | ^
+      facts: |
+        printed: error[FL020]
+        files: file=broken.yaml
+          diagnostics: code=FL020 severity=error line=2 column=1
+      mentions: |
+        x
     # what was not looked for is not missed
     - run: check --select FL2 input.yaml
       exit: 1
-      stdout: |
-        input.yaml:17:15: error[FL201] 'no-reason' stops if z1 fails
-        input.yaml:17:15: error[FL202] 'no-reason' loses recent writes if z1 fails
-           |
-        17 |     survive: [az]      # faultline:ignore FL201
-           |               ^~
-           = why: it has 1 of 3 replicas left, and needs 2 to write
-                  the 2 replicas there can acknowledge a write before the others have it
-           = lacks: a third AZ for no-reason, to move 1 replica
-
-          If one fails                               node          az    region
-          one                                        pauses 2 s  ✕ DOWN  DOWN
-          two                                        pauses 2 s  ✕ DOWN  DOWN
-          no-reason                                  pauses 2 s  ✕ DOWN  DOWN
-          four                                       pauses 2 s    DOWN  DOWN
-          even                                       DOWN          DOWN  DOWN
-          x # faultline:ignore FL401 -- in a scalar  DOWN          DOWN  DOWN
-          y                                          DOWN          DOWN  DOWN
-
-          assumes:  for one, two, no-reason, four and 3 more, the system is raft, which needs a majority, since 'system' is not set
-
+      facts: |
+        verdict: failed
+        printed: error[FL201] error[FL202]
+        files: file=input.yaml
+          diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
+            advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
+            advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+          suppressed: code=FL201 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
+          suppressed: code=FL202 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
+          suppressed: code=FL201 severity=error line=14 column=15 service=two group=two domains=/r/z1
+              reason="a comment in between does not part them"
+          suppressed: code=FL202 severity=error line=14 column=15 service=two group=two domains=/r/z1 reason="both are about the next line"
+          services: name=one,two,no-reason groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+          services: name=four groups=1 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=1 node=2}}
+          services: name=even,"x # faultline:ignore FL401 -- in a scalar",y groups=1
+              tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        no-reason z1 | no-reason z1 | 1 3 2 | 2 | no-reason 1 | 2s | 2s | no-reason 2s | four 2s | even | FL401 | y
+      says: |
         failed: 3 of 4 requirements are missed (4 suppressed)
 
 - name: check-options-of-environment
@@ -749,13 +736,23 @@
   steps:
     - run: check bad.yaml
       exit: 1
-      stdout: |
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
+      facts: |
+        printed: note
+        files: file=bad.yaml
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s
     # the command line has the last word
     - run: check --fail-on error --format gcc bad.yaml
       exit: 0
-      stdout: |
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
+      facts: |
+        printed: note
+        files: file=bad.yaml
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s
     - run: check --show-settings --fail-on error bad.yaml
       exit: 0
       stdout: |
@@ -789,8 +786,14 @@
         bad.yaml:
     - run: check --select FL201 bad.yaml
       exit: 1
-      stdout: |
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
+      facts: |
+        printed: error
+        files: file=bad.yaml
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s
     - run: check --show-settings --select FL201 bad.yaml
       exit: 0
       stdout: |
@@ -863,41 +866,47 @@
   steps:
     - run: check --quiet --select FL202 ../check-formats/input.yaml
       exit: 1
-      stdout: |
-        ../check-formats/input.yaml:7:21: error[FL202] 'o-1' loses recent writes if z1 fails
-          |
-        7 |     survive: [node, az]
-          |                     ^~
-          = for: 3 shards: o-1, o-2 and o-3
-          = why: the 2 replicas there can acknowledge a write before the others have it
-          = lacks: a third AZ for orders
-
-        ../check-formats/input.yaml:16:15: error[FL202] '50%, <b>&"it's": []]>::' loses recent writes if z1 fails
-           |
-        16 |     survive: [az]
-           |               ^~
-           = why: the 2 replicas there can acknowledge a write before the others have it
-           = lacks: a third AZ for 50%, <b>&"it's": []]>::, to move 1 replica
+      facts: |
+        printed: error[FL202]*2
+        files: file=../check-formats/input.yaml
+          diagnostics: code=FL202 severity=error line=7 column=21 service=orders group=o-1,o-2,o-3 domains=/r/z1
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/r replicas=0 moves=1}
+          diagnostics: code=FL202 severity=error line=16 column=15 service="50%, <b>&\"it's\": []]>::" group="50%, <b>&\"it's\": []]>::"
+              domains=/r/z1
+            advice: kind=lacks lacks={service="50%, <b>&\"it's\": []]>::" level=az count=1 inside=/r replicas=0 moves=1}
+          services: name=orders groups=3 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+          services: name=carts groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+          services: name="50%, <b>&\"it's\": []]>::" groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+      mentions: |
+        o-1 z1 | 3 o-1 o-2 o-3 | 2 | orders | 50% z1 | 2 | 50% 1
+      says: |
+        a third AZ for 50%, <b>&"it's": []]>::, to move 1 replica
     - run: check --quiet --select fl3,FL401 --ignore FL401 ../check-formats/input.yaml
       exit: 1
-      stdout: |
-        ../check-formats/input.yaml:8:10: error[FL302] 'o-1' stays down if z1 fails
-          |
-        8 |     rto: 30s
-          |          ^~~
-          = for: 3 shards: o-1, o-2 and o-3
-          = why: 'rto' allows 30 s
-          = lacks: a third AZ for orders
+      facts: |
+        printed: error[FL302]
+        files: file=../check-formats/input.yaml
+          diagnostics: code=FL302 severity=error line=8 column=10 service=orders group=o-1,o-2,o-3 domains=/r/z1
+            advice: kind=lacks lacks={service=orders level=az count=1 inside=/r replicas=0 moves=1}
+          services: name=orders groups=3 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+          services: name=carts groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+          services: name="50%, <b>&\"it's\": []]>::" groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+      mentions: |
+        o-1 z1 | 3 o-1 o-2 o-3 | rto 30s | orders
     - run: check --quiet --ignore "FL2, FL3" ../check-formats/input.yaml
       exit: 0
-      stdout: |
-        ../check-formats/input.yaml:11:3: note[FL401] 'carts' has an even number of voters
-           |
-        11 |   carts:
-           |   ^~~~~
-           = why: 2 voters tolerate no more failures than 1
-                  it has no 'system', so it counts as a Raft group
-           = fix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address
+      facts: |
+        printed: note[FL401]
+        files: file=../check-formats/input.yaml
+          diagnostics: code=FL401 severity=note line=11 column=3 service=carts group=carts
+          services: name=orders groups=3 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+          services: name=carts groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+          services: name="50%, <b>&\"it's\": []]>::" groups=1
+              tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
+      mentions: |
+        carts | 2 1 | system | system system
     - run: check --quiet --ignore FL4 --select FL ../check-formats/input.yaml
       exit: 2
       stderr: |
@@ -905,12 +914,10 @@
         try 'faultline check --help'
     - run: check --quiet --select FL4 ../check-formats/broken.yaml
       exit: 1
-      stdout: |
-        ../check-formats/broken.yaml:2:11: error[FL001] '[' is not closed
-          |
-        2 | topology: [a
-          |           ^
-          = fix: add the closing ']'
+      facts: |
+        printed: error[FL001]
+        files: file=../check-formats/broken.yaml
+          diagnostics: code=FL001 severity=error line=2 column=11
     - run: check --select FL210 ../check-formats/input.yaml
       exit: 2
       stderr: |
@@ -942,42 +949,84 @@
   steps:
     - run: check .
       exit: 1
-      stdout: |
+      facts: |
+        printed: error note warning*4
+        files: file=./bad.yaml
+          diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+        files: file=./labs/bad.yaml
+          diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+        files: file=./sites/bad.yaml
+          diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s | s | s | s | s | s
+      says: |
         ./bad.yaml:5:3: warning: 's' has an even number of voters [FL401]
-        ./bad.yaml:7:15: error: 's' stops if az a fails [FL201]
-        ./labs/bad.yaml:5:3: warning: 's' has an even number of voters [FL401]
         ./labs/bad.yaml:7:15: note: 's' stops if az a fails [FL201]
-        ./sites/bad.yaml:5:3: warning: 's' has an even number of voters [FL401]
-        ./sites/bad.yaml:7:15: warning: 's' stops if az a fails [FL201]
     - run: check sites
       exit: 0
-      stdout: |
-        sites/bad.yaml:5:3: warning: 's' has an even number of voters [FL401]
-        sites/bad.yaml:7:15: warning: 's' stops if az a fails [FL201]
+      facts: |
+        printed: warning*2
+        files: file=sites/bad.yaml
+          diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s | s
     - run: check labs/bad.yaml
       exit: 1
-      stdout: |
-        labs/bad.yaml:5:3: warning: 's' has an even number of voters [FL401]
-        labs/bad.yaml:7:15: note: 's' stops if az a fails [FL201]
+      facts: |
+        printed: note warning
+        files: file=labs/bad.yaml
+          diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s | s
     # who names a file means it, unless a machine does
     - run: check sites/old/bad.yaml
       exit: 0
-      stdout: |
-        sites/old/bad.yaml:5:3: warning: 's' has an even number of voters [FL401]
-        sites/old/bad.yaml:7:15: warning: 's' stops if az a fails [FL201]
+      facts: |
+        printed: warning*2
+        files: file=sites/old/bad.yaml
+          diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s | s
     - run: check --if-ours sites/old/bad.yaml
       exit: 0
       stdout: ''
     # the command line has the last word
     - run: check --fail-on never labs
       exit: 0
-      stdout: |
-        labs/bad.yaml:5:3: warning: 's' has an even number of voters [FL401]
-        labs/bad.yaml:7:15: note: 's' stops if az a fails [FL201]
+      facts: |
+        printed: note warning
+        files: file=labs/bad.yaml
+          diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        s | s
     - run: check --select FL406 labs
       exit: 1
-      stdout: |
-        labs/bad.yaml:2:12: note: r is the only region [FL406]
+      facts: |
+        printed: note
+        files: file=labs/bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
     - run: check --format junit --no-settings labs
       exit: 1
       stdout: |
@@ -1091,10 +1140,11 @@
         faultline: cannot read '.faultline.yaml': Is a directory
     - run: check --format gcc site.yaml
       exit: 3
-      stdout: |
-        .faultline.yaml:1:1: error: cannot read '.faultline.yaml': Is a directory [FL016]
-      stderr: |
-        faultline: cannot read '.faultline.yaml': Is a directory
+      facts: |
+        printed: error
+        files: file=.faultline.yaml
+        files: file=site.yaml
+          services: name=kv groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
     - run: check --show-settings site.yaml
       exit: 3
       stdout: |
@@ -1137,87 +1187,52 @@
   steps:
     - run: check --quiet bad.yaml
       exit: 1
-      stdout: |
-        .faultline.yaml:1:10: error[FL043] fail-on is error, warning, note or never, not 'warnings'
-          |
-        1 | fail-on: warnings
-          |          ^~~~~~~~
-          = fix: did you mean 'warning'?
-
-        .faultline.yaml:2:9: error[FL043] .faultline.yaml can't set an output file
-          |
-        2 | format: sarif=/tmp/results.sarif
-          |         ^~~~~~~~~~~~~~~~~~~~~~~~
-          = fix: use --format FORMAT=FILE on the command line or in FAULTLINE_OPTIONS
-
-        .faultline.yaml:3:10: error[FL043] unknown rule code 'FL4O1'; did you mean 'FL401'?
-          |
-        3 | ignore: [FL4O1, FL0, FL9]
-          |          ^~~~~
-
-        .faultline.yaml:3:17: error[FL043] FL0 is always an error
-          |
-        3 | ignore: [FL4O1, FL0, FL9]
-          |                 ^~~
-          = fix: it is a file error, and the file is not checked any further; use 'exclude' to skip files
-
-        .faultline.yaml:3:22: error[FL043] unknown rule code 'FL9'; 'faultline rules' lists them
-          |
-        3 | ignore: [FL4O1, FL0, FL9]
-          |                      ^~~
-
-        .faultline.yaml:4:27: error[FL043] a severity is note, warning or error, not 'none'
-          |
-        4 | severity: {FL201: {sites: none}}
-          |                           ^~~~
-          = fix: did you mean 'note'?
-
-        .faultline.yaml:5:1: error[FL020] unknown key 'exlude'
-          |
-        5 | exlude: [old]
-          | ^~~~~~
-          = fix: did you mean 'exclude'?
-
-        .faultline.yaml:6:1: error[FL020] .faultline.yaml can't set the time limit of custom rules
-          |
-        6 | rules-time: 1h
-          | ^~~~~~~~~~
-          = fix: use --rules-time on the command line or in FAULTLINE_OPTIONS
-
-        .faultline.yaml:7:17: error[FL043] patterns can't begin with '!'
-          |
-        7 | exclude: [labs, '!labs/one.yaml']
-          |                 ^~~~~~~~~~~~~~~~
-          = fix: use patterns that don't match the exceptions
-
-        bad.yaml:7:15: error[FL201] 's' stops if az a fails
-          = why: it has 1 of 2 replicas left, and needs 2 to write
-          = lacks: a third AZ for s
-
-        bad.yaml:2:12: note[FL406] r is the only region
-          |
-        2 | topology: {r: {a: [n1], b: [n2]}}
-          |            ^
-          = why: nothing in it can survive its failure
-          = fix: add another region to the topology
-          = or: require only narrower levels
-
-        bad.yaml:5:3: note[FL401] 's' has an even number of voters
+      facts: |
+        printed: error[FL020]*2 error[FL043]*7 error[FL201] note[FL401] note[FL406]
+        files: file=.faultline.yaml
+          diagnostics: code=FL043 severity=error line=1 column=10
+          diagnostics: code=FL043 severity=error line=2 column=9
+          diagnostics: code=FL043 severity=error line=3 column=10
+          diagnostics: code=FL043 severity=error line=3 column=17
+          diagnostics: code=FL043 severity=error line=3 column=22
+          diagnostics: code=FL043 severity=error line=4 column=27
+          diagnostics: code=FL020 severity=error line=5 column=1
+          diagnostics: code=FL020 severity=error line=6 column=1
+          diagnostics: code=FL043 severity=error line=7 column=17
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        warning note warnings | warning | FL4O1 FL401 | FL0 | exclude | FL9 | note warning none | note | exlude | exclude | s | 1 2 2 | s
+        note r | note s
     - run: check --format gcc .faultline.yaml bad.yaml
       exit: 1
-      stdout: |
+      facts: |
+        printed: error*10 note*2
+        files: file=.faultline.yaml
+          diagnostics: code=FL043 severity=error line=1 column=10
+          diagnostics: code=FL043 severity=error line=2 column=9
+          diagnostics: code=FL043 severity=error line=3 column=10
+          diagnostics: code=FL043 severity=error line=3 column=17
+          diagnostics: code=FL043 severity=error line=3 column=22
+          diagnostics: code=FL043 severity=error line=4 column=27
+          diagnostics: code=FL020 severity=error line=5 column=1
+          diagnostics: code=FL020 severity=error line=6 column=1
+          diagnostics: code=FL043 severity=error line=7 column=17
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        warnings | FL4O1 FL401 | FL0 | FL9 | none | exlude | r | s | s
+      says: |
         .faultline.yaml:1:10: error: fail-on is error, warning, note or never, not 'warnings' [FL043]
-        .faultline.yaml:2:9: error: .faultline.yaml can't set an output file [FL043]
-        .faultline.yaml:3:10: error: unknown rule code 'FL4O1'; did you mean 'FL401'? [FL043]
-        .faultline.yaml:3:17: error: FL0 is always an error [FL043]
-        .faultline.yaml:3:22: error: unknown rule code 'FL9'; 'faultline rules' lists them [FL043]
-        .faultline.yaml:4:27: error: a severity is note, warning or error, not 'none' [FL043]
-        .faultline.yaml:5:1: error: unknown key 'exlude' [FL020]
-        .faultline.yaml:6:1: error: .faultline.yaml can't set the time limit of custom rules [FL020]
         .faultline.yaml:7:17: error: patterns can't begin with '!' [FL043]
-        bad.yaml:2:12: note: r is the only region [FL406]
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
     - run: check --format github --select FL1 bad.yaml
       exit: 1
       stdout: |
@@ -1307,10 +1322,16 @@
         bad.yaml:
     - run: check --no-settings --format gcc bad.yaml
       exit: 1
-      stdout: |
-        bad.yaml:2:12: note: r is the only region [FL406]
-        bad.yaml:5:3: note: 's' has an even number of voters [FL401]
-        bad.yaml:7:15: error: 's' stops if az a fails [FL201]
+      facts: |
+        printed: error note*2
+        files: file=bad.yaml
+          diagnostics: code=FL406 severity=note line=2 column=12
+          diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
+          diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
+            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+          services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
+      mentions: |
+        r | s | s
 
 - name: settings-against-export
   why: a setting that contradicts the export gets a warning
@@ -1318,18 +1339,26 @@
   steps:
     - run: check --quiet --select FL096 topics.txt settings-3.txt
       exit: 0
-      stdout: |
-        settings-3.txt:3:3: warning[FL096] 'min.insync.replicas' is 3, but results are those for 2, as in the export
-          |
-        3 |   min.insync.replicas=3 sensitive=false synonyms={}
-          |   ^~~~~~~~~~~~~~~~~~~
-          = fix: run the commands again, so that all outputs are from the same time
-
-        topics.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with another file
+      facts: |
+        printed: note[FL093] warning[FL096]
+        files: file="topics.txt settings-3.txt"
+          diagnostics: code=FL093 severity=note file=topics.txt
+          diagnostics: code=FL096 severity=warning file=settings-3.txt line=3 column=3
+          services: name=kafka-min2 groups=1 tolerance={writes={broker=1} reads={broker=2} data={broker=2}}
+      mentions: |
+        min.insync.replicas 3 2 | kafka-broker-api-versions.sh
+      says: |
+        'min.insync.replicas' is 3, but results are those for 2, as in the export
+        run the commands again, so that all outputs are from the same time
     - run: check --quiet --select FL096 topics.txt settings-2.txt
       exit: 0
-      stdout: |
-        topics.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with another file
+      facts: |
+        printed: note[FL093]
+        files: file="topics.txt settings-2.txt"
+          diagnostics: code=FL093 severity=note file=topics.txt
+          services: name=kafka-min2 groups=1 tolerance={writes={broker=1} reads={broker=2} data={broker=2}}
+      mentions: |
+        kafka-broker-api-versions.sh
 
 - name: unused-settings
   why: settings that the program accepts, but doesn't model, or that the system doesn't have
@@ -1337,49 +1366,35 @@
   steps:
     - run: check input.yaml
       exit: 0
-      stdout: |
-        input.yaml:4:61: note[FL423] 'pc.weight' of 'shop' doesn't change results
-          |
-        4 |   shop: {system: galera, replicas: [n1, n2, n3], pc.weight: 2}
-          |                                                             ^
-          = why: they are always those for 1
-                 the quorum is different from what the program counts
-          = fix: describe its effect with fields such as 'write', and remove it
-
-        input.yaml:6:78: note[FL423] 'cluster.no_master_block' of 'logs' doesn't change results
-          |
-        6 |   logs: {system: elasticsearch, replicas: [n1, n2], cluster.no_master_block: metadata_write}
-          |                                                                              ^~~~~~~~~~~~~~
-          = why: they are always those for write
-                 with metadata_write, writes continue; with all, reads stop, too
-          = fix: describe its effect with fields such as 'write', and remove it
-
-        input.yaml:7:58: note[FL423] 'ttl' of 'crm' doesn't change results
-        input.yaml:7:80: note[FL423] 'synchronous_mode' of 'crm' doesn't change results
-          |
-        7 |   crm: {system: cloudnative-pg, replicas: [n1, n2], ttl: 60, synchronous_mode: true}
-          |                                                          ^~
-          = why: the system 'cloudnative-pg' doesn't use it
-          = fix: remove it
-
-        input.yaml: no requirements are set. Single points of failure:
-          node n1 stops logs
-          node n2 stops logs
-          = fix: add 'survive: [az]' to each service that must outlive the failure of one az
-
-          If one fails  node                     az
-          shop          pauses 5 s               pauses 5 s
-          cart          pauses 5 s               pauses 5 s
-          logs          WAITS FOR its masters    WAITS FOR its masters
-          crm           loses 15 s, pauses 60 s  loses 15 s, pauses 60 s
-          audit         loses 30 s, pauses 9 s   loses 30 s, pauses 9 s
-
-          assumes:  crm always has the etcd servers of the Kubernetes API
-                    audit always has a majority of controllers
-          more:     faultline explain FL423
-                    --verbose shows how to verify the assumptions
-
-        passed: no requirements are set (4 notes)
+      facts: |
+        verdict: passed
+        printed: note[FL423]*4
+        files: file=input.yaml
+          diagnostics: code=FL423 severity=note line=4 column=61 service=shop
+          diagnostics: code=FL423 severity=note line=6 column=78 service=logs
+          diagnostics: code=FL420 severity=note line=7 column=3 service=crm
+          diagnostics: code=FL423 severity=note line=7 column=58 service=crm
+          diagnostics: code=FL423 severity=note line=7 column=80 service=crm
+          diagnostics: code=FL420 severity=note line=8 column=3 service=audit
+          services: name=shop,cart groups=1
+              tolerance={writes={az=1 node=1 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=2 node=2 region=null dc=null rack=null}}
+          services: name=logs groups=1
+              tolerance={writes={az=0 node=0 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=1 node=1 region=null dc=null rack=null}}
+          services: name=crm groups=1
+              tolerance={writes={az=1 node=1 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=0 node=0 region=null dc=null rack=null}}
+          services: name=audit groups=1
+              tolerance={writes={az=2 node=2 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=0 node=0 region=null dc=null rack=null}}
+          services: name="logs (masters)" groups=1
+              tolerance={writes={az=0 node=0 region=null dc=null rack=null} reads={az=0 node=0 region=null dc=null rack=null} data={az=null node=null region=null dc=null rack=null}}
+      mentions: |
+        pc.weight shop | 1 | write | cluster.no_master_block logs | write | write | ttl crm | synchronous_mode crm | cloudnative-pg
+        n1 logs | n2 logs | shop 5s 5s | cart 5s 5s | logs | crm 15s 60s 15s 60s | audit 30s 9s 30s 9s
+      says: |
+        they are always those for 1
+        the quorum is different from what the program counts
+        describe its effect with fields such as 'write', and remove it
+        with metadata_write, writes continue; with all, reads stop, too
+        the system 'cloudnative-pg' doesn't use it
     - run: explain input.yaml
       exit: 0
       stdout: |
@@ -1432,80 +1447,73 @@
           faultline check input.yaml settings.txt
     - run: check input.yaml settings.txt --quiet
       exit: 0
-      stdout: |
-        input.yaml:5:3: warning[FL096] 'pc.weight' should be 1, but is 2 in the export
-          |
-        5 |   cart: {system: galera, replicas: [n1, n2, n3]}
-          |   ^~~~
-          --> settings.txt:6:100
-          |
-        6 | ...pc.ignore_quorum = false; pc.ignore_sb = false; pc.weight = 2;
-          |                                                    --------- set here
-          = why: the quorum is different from what the program counts
-          = fix: results are those for 1: setting it here has no effect
-
-        input.yaml:4:61: note[FL423] 'pc.weight' of 'shop' doesn't change results
-          |
-        4 |   shop: {system: galera, replicas: [n1, n2, n3], pc.weight: 2}
-          |                                                             ^
-          = why: they are always those for 1
-                 the quorum is different from what the program counts
-          = fix: describe its effect with fields such as 'write', and remove it
-
-        input.yaml:6:78: note[FL423] 'cluster.no_master_block' of 'logs' doesn't change results
-          |
-        6 |   logs: {system: elasticsearch, replicas: [n1, n2], cluster.no_master_block: metadata_write}
-          |                                                                              ^~~~~~~~~~~~~~
-          = why: they are always those for write
-                 with metadata_write, writes continue; with all, reads stop, too
-          = fix: describe its effect with fields such as 'write', and remove it
-
-        input.yaml:7:58: note[FL423] 'ttl' of 'crm' doesn't change results
-        input.yaml:7:80: note[FL423] 'synchronous_mode' of 'crm' doesn't change results
-          |
-        7 |   crm: {system: cloudnative-pg, replicas: [n1, n2], ttl: 60, synchronous_mode: true}
-          |                                                          ^~
-          = why: the system 'cloudnative-pg' doesn't use it
-          = fix: remove it
+      facts: |
+        printed: note[FL423]*4 warning[FL096]
+        files: file=input.yaml
+          diagnostics: code=FL423 severity=note line=4 column=61 service=shop
+          diagnostics: code=FL096 severity=warning line=5 column=3 also={file=settings.txt line=6 column=100}
+          diagnostics: code=FL423 severity=note line=6 column=78 service=logs
+          diagnostics: code=FL420 severity=note line=7 column=3 service=crm
+          diagnostics: code=FL423 severity=note line=7 column=58 service=crm
+          diagnostics: code=FL423 severity=note line=7 column=80 service=crm
+          diagnostics: code=FL420 severity=note line=8 column=3 service=audit
+          services: name=shop,cart groups=1
+              tolerance={writes={az=1 node=1 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=2 node=2 region=null dc=null rack=null}}
+          services: name=logs groups=1
+              tolerance={writes={az=0 node=0 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=1 node=1 region=null dc=null rack=null}}
+          services: name=crm groups=1
+              tolerance={writes={az=1 node=1 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=0 node=0 region=null dc=null rack=null}}
+          services: name=audit groups=1
+              tolerance={writes={az=2 node=2 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=0 node=0 region=null dc=null rack=null}}
+          services: name="logs (masters)" groups=1
+              tolerance={writes={az=0 node=0 region=null dc=null rack=null} reads={az=0 node=0 region=null dc=null rack=null} data={az=null node=null region=null dc=null rack=null}}
+      mentions: |
+        pc.weight 1 2 | 6 100 | 1 | pc.weight shop | 1 | write | cluster.no_master_block logs | write | write | ttl crm
+        synchronous_mode crm | cloudnative-pg
+      says: |
+        results are those for 1: setting it here has no effect
     - run: check modeled.yaml
       exit: 0
-      stdout: |
-        modeled.yaml: no requirements are set. Single points of failure:
-          node n1 stops crm
-          node n2 stops crm
-          = fix: add 'survive: [az]' to each service that must outlive the failure of one az
-
-          If one fails  node                     az
-          shop          pauses 10 s              pauses 10 s
-          etcd          pauses 2 s               pauses 2 s
-          crm           READ-ONLY                READ-ONLY
-          blog          loses 30 s, pauses 40 s  loses 30 s, pauses 40 s
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=modeled.yaml
+          services: name=shop groups=1
+              tolerance={writes={az=1 node=1 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=2 node=2 region=null dc=null rack=null}}
+          services: name=etcd groups=1
+              tolerance={writes={az=1 node=1 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=1 node=1 region=null dc=null rack=null}}
+          services: name=crm groups=1
+              tolerance={writes={az=0 node=0 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=1 node=1 region=null dc=null rack=null}}
+          services: name=blog groups=1
+              tolerance={writes={az=1 node=1 region=null dc=null rack=null} reads={az=1 node=1 region=null dc=null rack=null} data={az=0 node=0 region=null dc=null rack=null}}
+      mentions: |
+        n1 crm | n2 crm | shop 10s 10s | etcd 2s 2s | crm | blog 30s 40s 30s 40s
     - run: check shared-rtt.yaml --quiet
       exit: 0
-      stdout: |
-        shared-rtt.yaml:5:3: note[FL423] shared domain 'feed-1' sets 'rtt', which has no effect
-          |
-        5 |   feed-(1..2): {members: [n1, n3], rtt: 5ms}
-          |   ^~~~~~~~~~~
-          = fix: set it under 'domains', for a level or a topology domain
-          = or: set it under 'links', between two domains
-
-        shared-rtt.yaml:7:3: note[FL407] 'kv' spans only two AZs
-          |
-        7 |   kv: {replicas: [n1, n2, n3]}
-          |   ^~
-          = why: losing one of them stops writes
-          = lacks: a third AZ for kv
+      facts: |
+        printed: note[FL407] note[FL423]
+        files: file=shared-rtt.yaml
+          diagnostics: code=FL423 severity=note line=5 column=3
+          diagnostics: code=FL407 severity=note line=7 column=3 service=kv group=kv
+            advice: kind=lacks lacks={service=kv level=az count=1 replicas=0 moves=0}
+          services: name=kv groups=1 tolerance={writes={az=0 node=1} reads={az=0 node=1} data={az=0 node=1}}
+      mentions: |
+        feed-1 rtt | domains | links domains | kv | kv
+      says: |
+        shared domain 'feed-1' sets 'rtt', which has no effect
+        set it under 'domains', for a level or a topology domain
+        set it under 'links', between two domains
     - run: check delayed.yaml --quiet
       exit: 0
-      stdout: |
-        delayed.yaml:5:63: note[FL423] the delay of this member isn't known, and writes that need its answer wait for it
-          |
-        5 |   orders: {system: mongodb, replicas: [m1, m2, {at: m3, role: delayed}]}
-          |                                                               ^~~~~~~
-          = fix: set 'lag' of the service to the delay, or write 'role: non-voting' if the member has no vote
+      facts: |
+        printed: note[FL423]
+        files: file=delayed.yaml
+          diagnostics: code=FL423 severity=note line=5 column=63
+          services: name=orders,carts groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
+      mentions: |
+        lag
+      says: |
+        the delay of this member isn't known, and writes that need its answer wait for it
+        set 'lag' of the service to the delay, or write 'role: non-voting' if the member has no vote
 
 - name: missed-stays-if-not-selected
   why: The table doesn't depend on which findings are shown.

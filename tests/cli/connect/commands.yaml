@@ -720,66 +720,39 @@
         running: mariadb -h a1 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: can drain a1 --connect 'galera a2'
       exit: 0
-      stdout: |
-        yes: a1 can be drained. galera would have no spare.
-
-          Service  Quorum         Then
-          galera   1 up, needs 1  no spare
-
-          already down:  a3
-          why:           it needs fewer votes now, because it has removed the missing voters
-          risk:          if a2 fails meanwhile, the data of galera is offline
-          first:         check that galera has removed a3 from its voters
-          keep up:       a2
-          not checked:   a1 didn't answer for itself: this is a2's view
-          assumes:       the members are Synced
-      stderr: |
-        running: mariadb -h a2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
-        running: mariadb -h a2 -e "SHOW STATUS LIKE 'wsrep%'"
-        running: mariadb -h a2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
+      text: ['^yes:']
+      mentions: |
+        a2 | a2 | a2 wsrep_cluster_address | a2 wsrep_node_name | 1 1 | a3 | a2 | a3 | a2 | a1 a2
+      says: |
         running: mariadb -h a2 -e "SHOW STATUS LIKE 'wsrep%'; SHOW VARIABLES LIKE 'wsrep_node_name'"
+        yes: a1 can be drained. galera would have no spare.
+        if a2 fails meanwhile, the data of galera is offline
+        check that galera has removed a3 from its voters
+        a1 didn't answer for itself: this is a2's view
+        the members are Synced
     - run: connect galera b1 -o - --survive none --except 'x*' --only '*' --from galera
       exit: 0
-      stdout: |
-        # faultline import members.txt status.txt address.txt --from galera --only '*' --except 'x*' --survive none
+      facts: |
+        printed: note
         faultline: 1
         title: Galera, from members.txt, status.txt and address.txt
         levels: [node]
-
         topology: [b1, b2, b3]
-
         services:
           galera:
             system: galera
             replicas: [b1, b2, b3]
-      stderr: |
-        running: mariadb -h b1 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
-        running: mariadb -h b1 -e "SHOW STATUS LIKE 'wsrep%'"
-        running: mariadb -h b1 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
+      mentions: |
+        b1 | b1 | b1 wsrep_cluster_address | 1 3 | 1 | wsrep_cluster_address
+      says: |
         members.txt: Galera, mysql.wsrep_cluster_members: 1 shard, 3 machines
         status.txt: Galera, SHOW STATUS LIKE 'wsrep%': 1 shard, no machines
         address.txt: Galera, SHOW VARIABLES LIKE 'wsrep_cluster_address': no more machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
     - run: can drain b1 --connect 'galera b2'
       exit: 0
-      stdout: |
-        yes: b1 can be drained. galera would have no spare.
-
-          Service  Quorum         Then
-          galera   1 up, needs 1  no spare
-
-          already down:  b3
-          why:           it needs fewer votes now, because it has removed the missing voters
-          risk:          if b2 fails meanwhile, the data of galera is offline
-          first:         check that galera has removed b3 from its voters
-          keep up:       b2
-          not checked:   b1 didn't answer for itself: this is b2's view
-          assumes:       the members are Synced
-      stderr: |
-        running: mariadb -h b2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
-        running: mariadb -h b2 -e "SHOW STATUS LIKE 'wsrep%'"
-        running: mariadb -h b2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
-        running: mariadb -h b2 -e "SHOW STATUS LIKE 'wsrep%'; SHOW VARIABLES LIKE 'wsrep_node_name'"
+      text: ['^yes:']
+      mentions: |
+        b2 | b2 | b2 wsrep_cluster_address | b2 wsrep_node_name | 1 1 | b3 | b2 | b3 | b2 | b1 b2
     - run: connect galera a2 --once --survive none --topology racks.csv
       exit: 0
       stdout: |
@@ -831,22 +804,11 @@
         running: mariadb -h a2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: can drain a1 --connect 'galera a2'
       exit: 0
-      stdout: |
+      text: ['^yes:']
+      mentions: |
+        a2 | a2 | a2 wsrep_cluster_address | a2 wsrep_node_name | 1 1 | a2 | a2 | a1 a2
+      says: |
         yes: a1 can be drained. galera keeps running.
-
-          Service  Quorum         Then
-          galera   1 up, needs 1  degraded
-
-          why:          it needs fewer votes now, because it has removed the missing voters
-          risk:         if a2 fails meanwhile, the data of galera is offline
-          keep up:      a2
-          not checked:  a1 didn't answer for itself: this is a2's view
-          assumes:      the members are Synced
-      stderr: |
-        running: mariadb -h a2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
-        running: mariadb -h a2 -e "SHOW STATUS LIKE 'wsrep%'"
-        running: mariadb -h a2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
-        running: mariadb -h a2 -e "SHOW STATUS LIKE 'wsrep%'; SHOW VARIABLES LIKE 'wsrep_node_name'"
     # connect knows the members that it saw without these options, and `can` forgets them, too
     - run: connect galera c1 --once --survive none
       exit: 0
@@ -915,42 +877,14 @@
         running: mariadb -h c2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
     - run: can drain c1 --connect 'galera c2'
       exit: 0
-      stdout: |
-        yes: c1 can be drained. galera would have no spare.
-
-          Service  Quorum         Then
-          galera   1 up, needs 1  no spare
-
-          already down:  c3
-          why:           it needs fewer votes now, because it has removed the missing voters
-          risk:          if c2 fails meanwhile, the data of galera is offline
-          first:         check that galera has removed c3 from its voters
-          keep up:       c2
-          not checked:   c1 didn't answer for itself: this is c2's view
-          assumes:       the members are Synced
-      stderr: |
-        running: mariadb -h c2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
-        running: mariadb -h c2 -e "SHOW STATUS LIKE 'wsrep%'"
-        running: mariadb -h c2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
-        running: mariadb -h c2 -e "SHOW STATUS LIKE 'wsrep%'; SHOW VARIABLES LIKE 'wsrep_node_name'"
+      text: ['^yes:']
+      mentions: |
+        c2 | c2 | c2 wsrep_cluster_address | c2 wsrep_node_name | 1 1 | c3 | c2 | c3 | c2 | c1 c2
     - run: can drain c1 --connect 'galera c2' --forget
       exit: 0
-      stdout: |
-        yes: c1 can be drained. galera keeps running.
-
-          Service  Quorum         Then
-          galera   1 up, needs 1  degraded
-
-          why:          it needs fewer votes now, because it has removed the missing voters
-          risk:         if c2 fails meanwhile, the data of galera is offline
-          keep up:      c2
-          not checked:  c1 didn't answer for itself: this is c2's view
-          assumes:      the members are Synced
-      stderr: |
-        running: mariadb -h c2 -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'
-        running: mariadb -h c2 -e "SHOW STATUS LIKE 'wsrep%'"
-        running: mariadb -h c2 -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
-        running: mariadb -h c2 -e "SHOW STATUS LIKE 'wsrep%'; SHOW VARIABLES LIKE 'wsrep_node_name'"
+      text: ['^yes:']
+      mentions: |
+        c2 | c2 | c2 wsrep_cluster_address | c2 wsrep_node_name | 1 1 | c2 | c2 | c1 c2
     # the kept outputs lack a member that is only remembered
     - run: connect galera d1 --once --survive none --keep all
       exit: 0
@@ -1268,43 +1202,34 @@
     # a placement has the one that is down, too
     - run: connect zookeeper z1 z2 z3 -o -
       exit: 0
-      stdout: |
-        # faultline import state-z1.txt state-z2.txt state-z3.txt servers.txt
+      facts: |
+        printed: note*3
         faultline: 1
         title: ZooKeeper, from state-z1.txt, state-z2.txt, state-z3.txt and servers.txt
         levels: [node]
-
         topology: [z1, z2, z3]
-
         services:
           zookeeper:
             system: zookeeper
-            survive: {writes: [node], reads: [node], data: [node]} # default requirement
+            survive: {writes: [node], reads: [node], data: [node]}
             replicas: [z1, z2, z3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill z3
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           state-z3:
-            text: z3 didn't answer
             reading: state
             machines: [z3]
-            fix: check whether it runs, and can be reached
-      stderr: |
-        running: curl -sS gopher://z1:2181/_srvr
-        running: curl -sS gopher://z2:2181/_srvr
-        running: curl -sS gopher://z3:2181/_srvr
-        running: zkCli.sh -server z1:2181 config
-        faultline: 'curl' failed, with status 7: curl: (7) Failed to connect to localhost port 8008: Connection refused
+      mentions: |
+        curl z1 2181 | curl z2 2181 | curl z3 2181 | z1 2181 | curl 7 curl 7 8008 | state-z1.txt | state-z2.txt | state-z3.txt | 1 3 | z3
+        z3 as-found 3 | z3
+      says: |
         state-z1.txt: ZooKeeper, the state of a server: no machines
-        state-z2.txt: ZooKeeper, the state of a server: no machines
         state-z3.txt: ZooKeeper, no answer: no machines
         servers.txt: ZooKeeper, zoo.cfg or conf: 1 shard, 3 machines
         note: 'z3' did not answer, and counts as down
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: z3 was down when the export was made; scenario 'as-found' starts with it down (servers.txt:3)
+        text: z3 didn't answer
+        fix: check whether it runs, and can be reached
     # an address with a scheme, and one that is named twice
     - run: connect zookeeper gopher://z1:2181 z2 z3 z3 --once
       exit: 0

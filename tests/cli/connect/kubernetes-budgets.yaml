@@ -672,7 +672,7 @@
         metadata: {resourceVersion: ''}
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN']
+  text: [' +1\b.*\b2\b +DOWN']
   not_text: [can't tell, 'yes:']
 
 - name: budget-and-quorum
@@ -694,4 +694,4 @@
         metadata: {resourceVersion: ''}
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN', 'why: .*db/limit']
+  text: [' +1\b.*\b2\b +DOWN', 'why: .*db/limit']

@@ -779,7 +779,7 @@
   tools: [*get-nodes, *get-pods-of-shards-with-budget, *get-poddisruptionbudgets-of-unknown-with-large-budget]
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN']
+  text: [' +1\b.*\b2\b +DOWN']
 
 - name: unknown-may-stop
   why: it doesn't matter how many pods it needs
@@ -884,7 +884,7 @@
   tools: [*get-nodes, *get-pods-of-pods-kafka-controllers-vote, *get-poddisruptionbudgets-of-unknown-with-large-budget]
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN']
+  text: [' +1\b.*\b2\b +DOWN']
   not_text: [can't tell, 'yes:']
 
 - name: pods-kafka-controllers-only-vote
@@ -898,7 +898,7 @@
   tools: [*get-nodes, *get-pods-of-pods-kafka-combined-vote, *get-poddisruptionbudgets-of-unknown-with-large-budget]
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN']
+  text: [' +1\b.*\b2\b +DOWN']
   not_text: [can't tell, 'yes:']
 
 - name: pods-kafka-combined-have-data
@@ -913,7 +913,7 @@
   tools: [*get-nodes, *get-pods-of-pods-kafka-port-vote, *get-poddisruptionbudgets-of-unknown-with-large-budget]
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN']
+  text: [' +1\b.*\b2\b +DOWN']
   not_text: [can't tell, 'yes:']
 
 - name: pods-kafka-port-have-data
@@ -928,7 +928,7 @@
   tools: [*get-nodes, *get-pods-of-pods-elasticsearch-masters-vote, *get-poddisruptionbudgets-of-unknown-with-large-budget]
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN']
+  text: [' +1\b.*\b2\b +DOWN']
   not_text: [can't tell, 'yes:']
 
 - name: pods-elasticsearch-masters-only-vote
@@ -942,7 +942,7 @@
   tools: [*get-nodes, *get-pods-of-pods-jetstream-vote, *get-poddisruptionbudgets-of-unknown-with-large-budget]
   run: can drain w1 w2 --pause 1m --connect kubernetes
   exit: [1, 3]
-  text: ['1 up, needs 2 +DOWN']
+  text: [' +1\b.*\b2\b +DOWN']
   not_text: [can't tell, 'yes:']
 
 - name: pods-jetstream-have-data

@@ -4,12 +4,11 @@
     # pools by name, with what their rules ask for, whatever the order of files; a shard on no OSD; monitors
     - run: import tree.json dump.json pgs.json crush.json monitors.json
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json pgs.json crush.json monitors.json
+      facts: |
+        printed: note*5
         faultline: 1
         title: Ceph, from tree.json, dump.json, pgs.json, crush.json and monitors.json
         levels: [dc, host, osd]
-
         topology:
           dc-a:
             ceph1: [mon.ceph1, osd.0]
@@ -19,63 +18,60 @@
             ceph4: [mon.ceph4, osd.3]
           unknown:
             unknown-host: [osd.9]
-
         services:
-          archive:                            # pool 2
+          archive:
             system: ceph-ec
             min_size: 3
             k: 2
-            spread: {host: 1}                 # rule archive
+            spread: {host: 1}
             needs: {mons: freeze}
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.0, osd.3, osd.2]
           mons:
             system: consensus
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             replicas: [mon.ceph1, mon.ceph3, mon.ceph4]
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            spread: {dc: 2, host: 1}          # rule two_in_each
+            spread: {dc: 2, host: 1}
             needs: {mons: freeze}
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.1, osd.0, osd.2, osd.3]
               1.f: [osd.3, osd.0, osd.1, osd.2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.2 mon.ceph4 osd.9
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           ceph-skipped:
-            text: "1 placement group is being moved: where it is now is taken, not where it goes"
             reading: none
           state-osd.2:
-            text: the outputs disagree about whether osd.2 is up
             reading: state
             machines: [osd.2]
-            fix: export the cluster again, and use only the new outputs
-      stderr: |
+      mentions: |
+        5 | 3 | 1 3 | osd.9 unknown | osd.2 mon.ceph4 osd.9 as-found 78 | 1 1 | 2 1 | osd.2 78 | 2 | 1 | unknown | 1 | osd.2
+      says: |
         tree.json: Ceph, ceph osd tree: 5 machines
         dump.json: Ceph, ceph osd dump: no more machines
         pgs.json: Ceph, ceph pg dump: 3 shards, no machines
         crush.json: Ceph, ceph osd crush dump: no more machines
-        monitors.json: Ceph, ceph mon dump: 1 shard, 3 machines
-        note: osd.9 is in 'unknown': not all of the location is known; --topology FILE adds it
-        note: osd.2, mon.ceph4, osd.9 were down when the export was made; scenario 'as-found' starts with them down (tree.json:78)
         note: 1 placement group is being moved: where it is now is taken, not where it goes (pgs.json:1)
         note: 2 replicas of placement groups were on failed OSDs, and on which ones is a guess (pgs.json:1)
         note: the outputs disagree about whether osd.2 is up (tree.json:78)
+        # pool 2
+        # rule archive
+        # rule two_in_each
+        text: "1 placement group is being moved: where it is now is taken, not where it goes"
+        fix: export the cluster again, and use only the new outputs
     - run: import crush.json pgs.json dump.json
       exit: 0
-      stdout: |
-        # faultline import crush.json pgs.json dump.json
+      facts: |
+        printed: note*4
         faultline: 1
         title: Ceph, from crush.json, pgs.json and dump.json
         levels: [dc, host, osd]
-
         topology:
           dc-a:
             ceph1: [osd.0]
@@ -83,111 +79,94 @@
           dc-b:
             ceph3: [osd.2]
             ceph4: [osd.3]
-
         services:
-          archive:                            # pool 2
+          archive:
             system: ceph-ec
             min_size: 3
-            spread: {host: 1}                 # rule archive
+            spread: {host: 1}
             k: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.0, osd.3, osd.2]
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            spread: {dc: 2, host: 1}          # rule two_in_each
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            spread: {dc: 2, host: 1}
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.1, osd.0, osd.2, osd.3]
               1.f: [osd.3, osd.0, osd.1, osd.2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.2
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           ceph-skipped:
-            text: "1 placement group is being moved: where it is now is taken, not where it goes"
             reading: none
           state-osd.2:
-            text: the outputs disagree about whether osd.2 is up
             reading: state
             machines: [osd.2]
-            fix: export the cluster again, and use only the new outputs
-      stderr: |
+      mentions: |
+        4 | 3 | osd.2 as-found 13 | 1 1 | 2 1 | osd.2 13 | 2 | 1 | 1 | osd.2
+      says: |
         crush.json: Ceph, ceph osd crush dump: 4 machines
-        pgs.json: Ceph, ceph pg dump: 3 shards, no machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        note: osd.2 was down when the export was made; scenario 'as-found' starts with it down (crush.json:13)
-        note: 1 placement group is being moved: where it is now is taken, not where it goes (pgs.json:1)
-        note: 2 replicas of placement groups were on failed OSDs, and on which ones is a guess (pgs.json:1)
-        note: the outputs disagree about whether osd.2 is up (crush.json:13)
     - run: import pgs.json
       exit: 0
-      stdout: |
-        # faultline import pgs.json
+      facts: |
+        printed: note*3 warning
         faultline: 1
         title: Ceph, from pgs.json
         levels: [osd]
-
         topology: [osd.0, osd.1, osd.2, osd.3]
-
         services:
           pool-1:
             system: ceph
             min_size: 2
-            survive: {writes: [osd], reads: [osd], data: [osd]} # default requirement
+            survive: {writes: [osd], reads: [osd], data: [osd]}
             shards:
               "1.0": [osd.1, osd.0, osd.2, osd.3]
               1.f: [osd.3, osd.0, osd.1]
           pool-2:
             system: ceph
             min_size: 2
-            survive: {writes: [osd], reads: [osd], data: [osd]} # default requirement
+            survive: {writes: [osd], reads: [osd], data: [osd]}
             shards:
               "2.0": [osd.0, osd.3]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           ceph-skipped:
-            text: "1 placement group is being moved: where it is now is taken, not where it goes"
             reading: none
           ceph-pools:
-            text: no output shows how many copies a pool needs
             reading: more
             run: ceph osd dump -f json
           ceph-skipped-2:
-            text: 2 copies of placement groups are on no OSD, and left out
             reading: none
-      stderr: |
-        pgs.json: Ceph, ceph pg dump: 3 shards, 4 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 1 placement group is being moved: where it is now is taken, not where it goes (pgs.json:1)
+      mentions: |
+        3 4 | 1 1 | 1 | 2 1 | 1 | 2
+      says: |
         warning: how many copies a pool needs is a guess: add the output of 'ceph osd dump -f json' (pgs.json:1)
         note: 2 copies of placement groups are on no OSD, and left out (pgs.json:1)
+        text: 2 copies of placement groups are on no OSD, and left out
     - run: import crushmap.txt
       exit: 0
-      stdout: |
-        # faultline import crushmap.txt
+      facts: |
         faultline: 1
         title: Ceph, from crushmap.txt
         levels: [rack, host, osd]
-
         topology:
           r1:
             ceph1: [osd.0, osd.1]
             ceph2: [osd.2]
-      stderr: |
+      mentions: |
+        3
+      says: |
         crushmap.txt: Ceph, crushtool -d: 3 machines
     # where --topology says otherwise, it counts
     - run: import tree.json --topology places.csv
       exit: 0
-      stdout: |
-        # faultline import tree.json --topology places.csv
+      facts: |
+        printed: note*3
         faultline: 1
         title: Ceph and CSV, from tree.json and places.csv
         levels: [dc, host, osd]
-
         topology:
           dc-a:
             ceph2: [osd.1]
@@ -198,15 +177,12 @@
             ceph1: [osd.0]
           unknown:
             unknown-host: [osd.9]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.2 osd.9
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 5 machines
-        places.csv: CSV, a table: no more machines
-        note: osd.9 is in 'unknown': not all of the location is known; --topology FILE adds it
-        note: osd.2, osd.9 were down when the export was made; scenario 'as-found' starts with them down (tree.json:78)
+      mentions: |
+        5 | osd.9 unknown | osd.2 osd.9 as-found 78 | 1 2
+      says: |
         note: 1 machine has another location in its own export than with --topology, which is used (places.csv:2)
 
 - name: import-ceph-disks
@@ -215,23 +191,21 @@
     # the failed OSD has no size; one is fuller than the others
     - run: import tree.json pools.json pgs.json df.json
       exit: 0
-      stdout: |
-        # faultline import tree.json pools.json pgs.json df.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: Ceph, from tree.json, pools.json, pgs.json and df.json
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.2, osd.4]
               "1.1": [osd.1, osd.3, osd.6]
@@ -241,12 +215,10 @@
               "1.5": [osd.6, osd.0, osd.2]
               "1.6": [osd.7, osd.1, osd.3]
               "1.7": [osd.0, osd.3, osd.4]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           osd: {capacity: 4TB}
           osd.0: {used: 2.44TB}
           osd.1: {used: 2.32TB}
@@ -255,74 +227,60 @@
           osd.4: {used: 2.4TB}
           osd.6: {used: 2.28TB}
           osd.7: {used: 2.56TB}
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
+      mentions: |
+        8 | 8 | osd.5 as-found 1 | 1
+      says: |
         pools.json: Ceph, ceph osd pool ls detail: no more machines
-        pgs.json: Ceph, ceph pg dump: 8 shards, no machines
         df.json: Ceph, ceph osd df: no more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (tree.json:1)
     - run: whatif --verbose tree.json pools.json pgs.json df.json kill elm then repair
       exit: 0
-      stdout: |
+      facts: |
+        killed=/cedar/osd.5,/elm leaders={votes=0}
+        services: name=vms status=at-risk
+        repair: fullest={domain=/birch/osd.2 before=0.63 now=0.843333}
+          services: name=vms replicas=4 bytes=3133333333333 machines=4 begins_s=600 done_s=11977.8
+          services: name=vms replicas=2 bytes=1706666666666 waits=room
+        groups: service=vms name=1.0,1.7 replicas=3 live=3 leader=/ash/osd.0 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=1.1 replicas=3 added=/ash/osd.0 removed=/elm/osd.6 live=3 leader=/ash/osd.1 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=1.2 replicas=3 live=2 leader=/birch/osd.2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=1.3 replicas=3 added=/cedar/osd.4 removed=/elm/osd.6 live=3 leader=/birch/osd.3 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=1.4 replicas=3 added=/birch/osd.2 removed=/elm/osd.7 live=3 leader=/cedar/osd.4 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=1.5 replicas=3 added=/ash/osd.1 removed=/elm/osd.6 live=3 leader=/ash/osd.0 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=1.6 replicas=3 live=2 leader=/ash/osd.1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=vms
+      mentions: |
+        1 heal | vms | vms 8 3 2 0 0 | elm vms | vms 6 8 2 2 0 32s | vms 2 8 3 2 0 0 | vms 6 8 1.1 1.2 1.3 3 | 2 3 | vms 6 8 32s | 30s 2s
+        2 ash | osd.0 3 2 | repair vms | vms 2 8 2 2 0 0 | vms 6 8 3 2 0 0 | vms 2 8 1.2 1.6 | 2 3 | 4 vms 4 | 10min 3h 15min
+        2 vms 90% 1.71TB | osd.2 63% 84% | 90% | 95%
+      says: |
         ok: as found, vms keeps running.
-
-          Service                  Quorum              Now      Data  RPO  RTO
-          vms, 8 placement groups  3 in sync, needs 2  running  safe  0    0
-
-        pause: if elm fails, vms pauses.
-
-          Service                       Quorum              Now       Data  RPO  RTO
-          vms, 6 of 8 placement groups  2 in sync, needs 2  no spare  safe  0    32 s
-          vms, 2 of 8 placement groups  3 in sync, needs 2  running   safe  0    0
-
-          why:      vms, 6 of 8 placement groups  these are 1.1, 1.2, 1.3 and 3 more
-                                                  2 of 3 replicas are up
-                                                  losing one more can cause an outage
-          pauses:   vms, 6 of 8 placement groups  up to 32 s
-                                                  detect 30 s + elect 2 s
-          leaders:  2 move to ash
-                    osd.0 leads 3 shards instead of 2
-
-        recovered: after 'repair', vms has no spare.
-
-          Service                       Quorum              Now       Data  RPO  RTO
-          vms, 2 of 8 placement groups  2 in sync, needs 2  no spare  safe  0    0
-          vms, 6 of 8 placement groups  3 in sync, needs 2  running   safe  0    0
-
-          why:      vms, 2 of 8 placement groups  these are 1.2 and 1.6
-                                                  2 of 3 replicas are up
-                                                  losing one more can cause an outage
-          repairs:  4 new replicas of vms on 4 osds
-                    begins after 10 min, done after 3 h 15 min at the earliest
-                    2 replicas of vms are not replaced: ceph fills no osd above 90%, so 1.71 TB have no room
-                    the fullest osd is osd.2: 63% before, 84% now
-                    ceph fills no osd above 90%
-                    one OSD at 95% stops the writes of all pools
-          assumes:  vms keeps a majority of monitors
-                    to check, run: ceph mon dump --format json
-      stderr: |
-        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
+        4 new replicas of vms on 4 osds
+        begins after 10 min, done after 3 h 15 min at the earliest
+        2 replicas of vms are not replaced: ceph fills no osd above 90%, so 1.71 TB have no room
+        the fullest osd is osd.2: 63% before, 84% now
+        to check, run: ceph mon dump --format json
     # all forms say the same, from old releases, too
     - run: import df-tree.json pools.json pgs.json
       exit: 0
-      stdout: |
-        # faultline import df-tree.json pools.json pgs.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: Ceph, from df-tree.json, pools.json and pgs.json
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.2, osd.4]
               "1.1": [osd.1, osd.3, osd.6]
@@ -332,12 +290,10 @@
               "1.5": [osd.6, osd.0, osd.2]
               "1.6": [osd.7, osd.1, osd.3]
               "1.7": [osd.0, osd.3, osd.4]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           osd: {capacity: 4TB}
           osd.0: {used: 2.44TB}
           osd.1: {used: 2.32TB}
@@ -346,31 +302,25 @@
           osd.4: {used: 2.4TB}
           osd.6: {used: 2.28TB}
           osd.7: {used: 2.56TB}
-      stderr: |
-        df-tree.json: Ceph, ceph osd df: 8 machines
-        pools.json: Ceph, ceph osd pool ls detail: no more machines
-        pgs.json: Ceph, ceph pg dump: 8 shards, no machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (df-tree.json:181)
+      mentions: |
+        8 | 8 | osd.5 as-found 181 | 1
     - run: import tree.json pools.json pgs.json df.txt
       exit: 0
-      stdout: |
-        # faultline import tree.json pools.json pgs.json df.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: Ceph, from tree.json, pools.json, pgs.json and df.txt
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.2, osd.4]
               "1.1": [osd.1, osd.3, osd.6]
@@ -380,12 +330,10 @@
               "1.5": [osd.6, osd.0, osd.2]
               "1.6": [osd.7, osd.1, osd.3]
               "1.7": [osd.0, osd.3, osd.4]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           osd: {capacity: 3.96TB}
           osd.0: {used: 2.42TB}
           osd.1: {used: 2.31TB}
@@ -394,32 +342,25 @@
           osd.4: {used: 2.42TB}
           osd.6: {used: 2.31TB}
           osd.7: {used: 2.53TB}
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        pools.json: Ceph, ceph osd pool ls detail: no more machines
-        pgs.json: Ceph, ceph pg dump: 8 shards, no machines
-        df.txt: Ceph, ceph osd df: no more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (tree.json:1)
+      mentions: |
+        8 | 8 | osd.5 as-found 1 | 1
     - run: import tree.json pools.json pgs.json df-tree.txt
       exit: 0
-      stdout: |
-        # faultline import tree.json pools.json pgs.json df-tree.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: Ceph, from tree.json, pools.json, pgs.json and df-tree.txt
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.2, osd.4]
               "1.1": [osd.1, osd.3, osd.6]
@@ -429,12 +370,10 @@
               "1.5": [osd.6, osd.0, osd.2]
               "1.6": [osd.7, osd.1, osd.3]
               "1.7": [osd.0, osd.3, osd.4]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           osd: {capacity: 3.96TB}
           osd.0: {used: 2.42TB}
           osd.1: {used: 2.31TB}
@@ -443,32 +382,25 @@
           osd.4: {used: 2.42TB}
           osd.6: {used: 2.31TB}
           osd.7: {used: 2.53TB}
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        pools.json: Ceph, ceph osd pool ls detail: no more machines
-        pgs.json: Ceph, ceph pg dump: 8 shards, no machines
-        df-tree.txt: Ceph, ceph osd df: no more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (tree.json:1)
+      mentions: |
+        8 | 8 | osd.5 as-found 1 | 1
     - run: import tree.json pools.json pgs.json df-old.txt
       exit: 0
-      stdout: |
-        # faultline import tree.json pools.json pgs.json df-old.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: Ceph, from tree.json, pools.json, pgs.json and df-old.txt
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.2, osd.4]
               "1.1": [osd.1, osd.3, osd.6]
@@ -478,12 +410,10 @@
               "1.5": [osd.6, osd.0, osd.2]
               "1.6": [osd.7, osd.1, osd.3]
               "1.7": [osd.0, osd.3, osd.4]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           osd: {capacity: 4TB}
           osd.0: {used: 2.44TB}
           osd.1: {used: 2.32TB}
@@ -492,102 +422,83 @@
           osd.4: {used: 2.4TB}
           osd.6: {used: 2.28TB}
           osd.7: {used: 2.56TB}
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        pools.json: Ceph, ceph osd pool ls detail: no more machines
-        pgs.json: Ceph, ceph pg dump: 8 shards, no machines
-        df-old.txt: Ceph, ceph osd df: no more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (tree.json:1)
+      mentions: |
+        8 | 8 | osd.5 as-found 1 | 1
     # replicas are on hosts, which have the disks of their OSDs
     - run: import hosts.csv df-tree.json
       exit: 0
-      stdout: |
-        # faultline import hosts.csv df-tree.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: CSV and Ceph, from hosts.csv and df-tree.json
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
           groups:
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               vms: [ash, birch, elm]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           ash: {capacity: 8TB, used: 4.76TB}
           birch: {capacity: 8TB, used: 5.36TB}
           cedar: {capacity: 4TB, used: 2.4TB}
           elm: {capacity: 8TB, used: 4.84TB}
-      stderr: |
-        hosts.csv: CSV, a table: 1 shard, 3 machines
+      mentions: |
+        1 3 | 8 | osd.5 as-found 181
+      says: |
         df-tree.json: Ceph, ceph osd df: 8 more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (df-tree.json:181)
     - run: import hosts.csv df-tree.txt
       exit: 0
-      stdout: |
-        # faultline import hosts.csv df-tree.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: CSV and Ceph, from hosts.csv and df-tree.txt
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
           groups:
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               vms: [ash, birch, elm]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           ash: {capacity: 7.92TB, used: 4.73TB}
           birch: {capacity: 7.92TB, used: 5.39TB}
           cedar: {capacity: 3.96TB, used: 2.42TB}
           elm: {capacity: 7.92TB, used: 4.84TB}
-      stderr: |
-        hosts.csv: CSV, a table: 1 shard, 3 machines
-        df-tree.txt: Ceph, ceph osd df: 8 more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (df-tree.txt:11)
+      mentions: |
+        1 3 | 8 | osd.5 as-found 11
     # one size can't be read, and one is unknown
     - run: import tree.json pools.json pgs.json damaged.txt
       exit: 0
-      stdout: |
-        # faultline import tree.json pools.json pgs.json damaged.txt
+      facts: |
+        printed: note*3
         faultline: 1
         title: Ceph, from tree.json, pools.json, pgs.json and damaged.txt
         levels: [host, osd]
-
         topology:
           ash: [osd.0, osd.1]
           birch: [osd.2, osd.3]
           cedar: [osd.4, osd.5]
           elm: [osd.6, osd.7]
-
         services:
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.2, osd.4]
               "1.1": [osd.1, osd.3, osd.6]
@@ -597,12 +508,10 @@
               "1.5": [osd.6, osd.0, osd.2]
               "1.6": [osd.7, osd.1, osd.3]
               "1.7": [osd.0, osd.3, osd.4]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.5
-
-        domains:                              # disks at the time of the export
+        domains:
           osd.0: {used: 2.44TB}
           osd.1: {capacity: 4TB, used: 2.32TB}
           osd.2: {capacity: 4TB, used: 2.52TB}
@@ -610,19 +519,14 @@
           osd.4: {capacity: 4TB}
           osd.6: {capacity: 4TB, used: 2.28TB}
           osd.7: {capacity: 4TB, used: 2.56TB}
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           ceph-skipped:
-            text: 1 size of a disk can't be read, and is skipped
             reading: none
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        pools.json: Ceph, ceph osd pool ls detail: no more machines
-        pgs.json: Ceph, ceph pg dump: 8 shards, no machines
-        damaged.txt: Ceph, ceph osd df: no more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.5 was down when the export was made; scenario 'as-found' starts with it down (tree.json:1)
+      mentions: |
+        8 | 8 | osd.5 as-found 1 | 1 2 | 1 | 1
+      says: |
         note: 1 size of a disk can't be read, and is skipped (damaged.txt:2)
+        text: 1 size of a disk can't be read, and is skipped
 
 - name: import-ceph-outages
   fixture: import-ceph-outages
@@ -630,206 +534,188 @@
     # h2 is down: Ceph removed its OSDs from all groups, and three groups wait for it
     - run: import tree.json dump.json pgs.json crush.json
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json pgs.json crush.json
+      facts: |
+        printed: note*4
         faultline: 1
         title: Ceph, from tree.json, dump.json, pgs.json and crush.json
         levels: [host, osd]
-
         topology:
           h1: [osd.0, osd.1]
           h2: [osd.2, osd.3]
           h3: [osd.4, osd.5]
           h4: [osd.6, osd.7]
-
         services:
-          ec21:                               # pool 4
+          ec21:
             system: ceph-ec
             min_size: 2
             k: 2
-            spread: {host: 1}                 # rule ec21
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            spread: {host: 1}
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "4.0": [osd.0, osd.5, osd.6]
               "4.1": [osd.6, osd.1, osd.3]
               "4.2": [osd.6, osd.5, osd.2]
-          ec22:                               # pool 5
+          ec22:
             system: ceph-ec
             min_size: 3
             k: 2
-            spread: {host: 1}                 # rule ec22
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            spread: {host: 1}
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "5.0": [osd.0, osd.6, osd.5, osd.3]
               "5.1": [osd.7, osd.1, osd.5, osd.2]
-          three:                              # pool 2
+          three:
             system: ceph
             min_size: 2
-            spread: {host: 1}                 # rule byhost
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            spread: {host: 1}
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.1, osd.4, osd.2]
               "2.1": [osd.7, osd.5, osd.3]
               "2.2": [osd.6, osd.0, osd.2]
-          two:                                # pool 3
+          two:
             system: ceph
             min_size: 1
-            spread: {host: 1}                 # rule byhost
-            survive: {writes: [host], reads: [host]} # default requirement
+            spread: {host: 1}
+            survive: {writes: [host], reads: [host]}
             shards:
               "3.1": [osd.6, osd.1]
               3.a: [osd.1, osd.3]
               3.f: [osd.1, osd.2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop ec21/4.1 osd.1 and stop two/3.a osd.1 and stop two/3.f osd.1
             - kill osd.2 osd.3
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 11 shards, no machines
-        crush.json: Ceph, ceph osd crush dump: no more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.2, osd.3 were down when the export was made; scenario 'as-found' starts with them down (tree.json:7)
-        note: 3 of 32 replicas were up but not in sync, and are stopped in scenario 'as-found'
-        note: 9 replicas of placement groups were on failed OSDs, and on which ones is a guess (pgs.json:2)
+      mentions: |
+        8 | 11 | osd.2 osd.3 as-found 7 | 3 32 as-found | 9 2 | 4 | ec21 | 5 | ec22 | 2 | 3
     - run: check tree.json dump.json pgs.json crush.json --quiet
       exit: 1
-      stdout: |
-        pgs.json:6:1: error[FL203] '3.a' accepts no writes already
-          = for: 2 placement groups: 3.a and 3.f
-          = why: it has 0 of 2 replicas left, and needs 1 to write
-          = fix: bring back osd.2 and osd.3
-
-        pgs.json:9:1: error[FL203] '4.1' accepts no writes already
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-          = fix: bring back osd.2 and osd.3
-
-        pgs.json:2:1: warning[FL201] '2.0' stops if h1 fails
-          = for: 3 placement groups: 2.0, 2.1 and 2.2
-          = why: it has 1 of 3 replicas left, and needs 2 to write
-                 only while something is down: osd.2 and osd.3, 3 stopped replicas
-          = fix: bring back osd.2 and osd.3
-
-        pgs.json:10:1: warning[FL201] '4.2' stops if h4 fails
-        pgs.json:10:1: warning[FL202] '4.2' loses its data if h4 fails
-           = why: it has 1 of 3 replicas left, and needs 2 to write
-                  only while something is down: osd.2 and osd.3, 3 stopped replicas
-           = no fix: none of the moves, replicas and settings that were tried helps
-
-        pgs.json:11:1: warning[FL201] '5.0' stops if h1 fails
-           = for: 2 placement groups: 5.0 and 5.1
-           = why: it has 2 of 4 replicas left, and needs 3 to write
-                  only while something is down: osd.2 and osd.3, 3 stopped replicas
-           = fix: bring back osd.2 and osd.3
-
-        tree.json: note[FL093] no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with another file
-
-        tree.json: note[FL098] 3 of 32 replicas were up but not in sync, and count as stopped
-
-        pgs.json:2:1: note[FL098] 9 replicas of placement groups were on failed OSDs, and on which ones is a guess
-          |
-        2 | {"pgid": "2.0", "state": "active+undersized+degraded", "up": [1, 4], "acting": [1, 4], "up_primary": 1, "acting_...
-          | ^
+      facts: |
+        printed: error[FL203]*2 note[FL093] note[FL098]*2 warning[FL201]*3 warning[FL202]
+        files: file="tree.json dump.json pgs.json crush.json"
+            now={down=/h2/osd.2,/h2/osd.3 stopped=3 writes=3 reads=3 data=3 next={writes={groups=4 domain=/h3/osd.5} reads={groups=4 domain=/h3/osd.5} data={groups=1 domain=/h3/osd.5}}}
+          diagnostics: code=FL093 severity=note file=tree.json
+          diagnostics: code=FL098 severity=note file=tree.json
+          diagnostics: code=FL098 severity=note file=pgs.json line=2 column=1
+          diagnostics: code=FL201 severity=warning file=pgs.json line=2 column=1 service=three group=2.0 domains=/h1
+            advice: kind=change actions="heal osd.2 osd.3"
+          diagnostics: code=FL201 severity=warning file=pgs.json line=3 column=1 service=three group=2.1 domains=/h4
+            advice: kind=change actions="heal osd.2 osd.3"
+          diagnostics: code=FL201 severity=warning file=pgs.json line=4 column=1 service=three group=2.2 domains=/h4
+            advice: kind=change actions="heal osd.2 osd.3"
+          diagnostics: code=FL203 severity=error file=pgs.json line=6 column=1 service=two group=3.a
+            advice: kind=change actions="heal osd.2 osd.3"
+          diagnostics: code=FL203 severity=error file=pgs.json line=7 column=1 service=two group=3.f
+            advice: kind=change actions="heal osd.2 osd.3"
+          diagnostics: code=FL408 severity=note file=pgs.json line=8 column=1 service=ec21 group=4.0 domains=/h1
+          diagnostics: code=FL203 severity=error file=pgs.json line=9 column=1 service=ec21 group=4.1
+            advice: kind=change actions="heal osd.2 osd.3"
+          diagnostics: code=FL408 severity=note file=pgs.json line=9 column=1 service=ec21 group=4.1 domains=/h4
+          diagnostics: code=FL201 severity=warning file=pgs.json line=10 column=1 service=ec21 group=4.2 domains=/h4
+          diagnostics: code=FL202 severity=warning file=pgs.json line=10 column=1 service=ec21 group=4.2 domains=/h4
+          diagnostics: code=FL408 severity=note file=pgs.json line=10 column=1 service=ec21 group=4.2 domains=/h4
+          diagnostics: code=FL201 severity=warning file=pgs.json line=11 column=1 service=ec22 group=5.0 domains=/h1
+            advice: kind=change actions="heal osd.2 osd.3"
+          diagnostics: code=FL201 severity=warning file=pgs.json line=12 column=1 service=ec22 group=5.1 domains=/h4
+            advice: kind=change actions="heal osd.2 osd.3"
+          services: name=ec21,two groups=3 tolerance={writes={host=-1 osd=-1} reads={host=-1 osd=-1} data={host=-1 osd=-1}}
+          services: name=ec22 groups=2 tolerance={writes={host=0 osd=0} reads={host=0 osd=0} data={host=1 osd=1}}
+          services: name=three groups=3 tolerance={writes={host=0 osd=0} reads={host=0 osd=0} data={host=1 osd=1}}
+      mentions: |
+        3.a | 2 3.a 3.f | 0 2 1 | osd.2 osd.3 | 4.1 | 1 3 2 | osd.2 osd.3 | 2.0 h1 | 3 2.0 2.1 2.2 | 1 3 2 | osd.2 osd.3 3 | osd.2 osd.3
+        4.2 h4 | 4.2 h4 | 1 3 2 | osd.2 osd.3 3 | 5.0 h1 | 2 5.0 5.1 | 2 4 3 | osd.2 osd.3 3 | osd.2 osd.3 | 3 32 | 9
     - run: can tree.json dump.json pgs.json crush.json drain h1
       exit: 1
-      stdout: |
-        no: h1 can't be drained. 2 services would stop.
-
-          Service                         Quorum              Then      Data
-          ec21, placement group 4.1       1 osd, needs 2      DOWN      may lose writes
-          ec21, placement group 4.0       2 osds, needs 2     no spare  safe
-          ec22, 2 placement groups        2 osds, needs 3     DOWN      safe
-          three, 2 of 3 placement groups  1 in sync, needs 2  DOWN      safe
-          two, 2 of 3 placement groups    0 in sync, needs 1  DOWN      may lose writes
-          two, placement group 3.1        1 in sync, needs 1  no spare  safe
-
-          already down:  osd.2 and osd.3
-          behind:        osd.1 is not in sync with ec21
-          why:           ec21 and two are failing already, and would lose another replica
+      facts: |
+        verdict: no
+        now={down=/h2/osd.2,/h2/osd.3 stopped=3 writes=3 reads=3 data=3 next={writes={groups=4 domain=/h3/osd.5} reads={groups=4 domain=/h3/osd.5} data={groups=1 domain=/h3/osd.5}}}
+            answer=no
+        stops: service=ec22 name=5.0,5.1 harm=writes
+        stops: service=three name=2.0,2.2 harm=writes
+        stops: service=ec21 name=4.1 harm=repair
+        stops: service=two name=3.a,3.f harm=repair
+        behind: domain=/h1/osd.1 service=ec21
+        doubts: id=ceph-ec-link service=ec21 reading=more
+        doubts: id=ceph-ec-monitors service=ec21 reading=service run="ceph mon dump --format json"
+        doubts: id=ceph-link service=three reading=more
+        doubts: id=ceph-monitors service=three reading=service run="ceph mon dump --format json"
+      mentions: |
+        ec21 4.1 1 2 | ec21 4.0 2 2 | ec22 2 2 3 | 2 3 1 2 | 2 3 0 1 | 3.1 1 1 | osd.2 osd.3 | osd.1 ec21 | ec21
+      says: |
+        1 osd, needs 2
+        2 osds, needs 2
+        ec21 and two are failing already, and would lose another replica
     # without the rules and profiles
     - run: import tree.json pools.json pgs.json
       exit: 0
-      stdout: |
-        # faultline import tree.json pools.json pgs.json
+      facts: |
+        printed: note*4
         faultline: 1
         title: Ceph, from tree.json, pools.json and pgs.json
         levels: [host, osd]
-
         topology:
           h1: [osd.0, osd.1]
           h2: [osd.2, osd.3]
           h3: [osd.4, osd.5]
           h4: [osd.6, osd.7]
-
         services:
-          ec21:                               # pool 4
+          ec21:
             system: ceph-ec
             min_size: 2
             k: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "4.0": [osd.0, osd.5, osd.6]
               "4.1": [osd.6, osd.1, osd.3]
               "4.2": [osd.6, osd.5, osd.2]
-          ec22:                               # pool 5
+          ec22:
             system: ceph-ec
             min_size: 3
             k: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "5.0": [osd.0, osd.6, osd.5, osd.3]
               "5.1": [osd.7, osd.1, osd.5, osd.2]
-          three:                              # pool 2
+          three:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.1, osd.4, osd.2]
               "2.1": [osd.7, osd.5, osd.3]
               "2.2": [osd.6, osd.0, osd.2]
-          two:                                # pool 3
+          two:
             system: ceph
             min_size: 1
-            survive: {writes: [host], reads: [host]} # default requirement
+            survive: {writes: [host], reads: [host]}
             shards:
               "3.1": [osd.6, osd.1]
               3.a: [osd.1, osd.3]
               3.f: [osd.1, osd.2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop ec21/4.1 osd.1 and stop two/3.a osd.1 and stop two/3.f osd.1
             - kill osd.2 osd.3
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        pools.json: Ceph, ceph osd pool ls detail: no more machines
-        pgs.json: Ceph, ceph pg dump: 11 shards, no machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.2, osd.3 were down when the export was made; scenario 'as-found' starts with them down (tree.json:7)
-        note: 3 of 32 replicas were up but not in sync, and are stopped in scenario 'as-found'
-        note: 9 replicas of placement groups were on failed OSDs, and on which ones is a guess (pgs.json:2)
+      mentions: |
+        8 | 11 | osd.2 osd.3 as-found 7 | 3 32 as-found | 9 2 | 4 | 5 | 2 | 3
     # only groups that are active accept writes, whatever their OSDs are
     - run: import tree.json dump.json inactive.json
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json inactive.json
+      facts: |
+        printed: note*6 warning
         faultline: 1
         title: Ceph, from tree.json, dump.json and inactive.json
         levels: [host, osd]
-
         topology:
           h1: [osd.0, osd.1]
           h2: [osd.2, osd.3]
           h3: [osd.4, osd.5]
           h4: [osd.6, osd.7]
-
         services:
-          three:                              # pool 2
+          three:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host], min_replicas: 2} # default requirement
+            survive: {writes: [host], reads: [host], data: [host], min_replicas: 2}
             shards:
               "2.0": [osd.0, osd.4, osd.6]
               "2.1": [osd.0, osd.4, osd.6]
@@ -840,31 +726,21 @@
               "2.6": [osd.4, osd.6, osd.2]
               "2.7": [osd.3]
               "2.8": [osd.6, osd.0, osd.4]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop three/2.1 and stop three/2.2 and stop three/2.6 osd.6 and stop three/2.8
             - kill osd.2 osd.3
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           ceph-groups:
-            text: 2 placement groups have the state 'unknown' in inactive.json
             reading: more
             run: ceph pg dump pgs_brief -f json
           ceph-skipped:
-            text: 5 copies of placement groups are on no OSD, and left out
             reading: none
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        inactive.json: Ceph, ceph pg dump: 9 shards, no machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.2, osd.3 were down when the export was made; scenario 'as-found' starts with them down (tree.json:7)
-        note: 1 of 22 replicas were up but not in sync, and are stopped in scenario 'as-found'
+      mentions: |
+        8 | 9 | osd.2 osd.3 as-found 7 | 1 22 as-found | 2.1 2 as-found 3 | 2 unknown 4 | 4 5 | 5 6 | 2 | unknown | 2 unknown | 5
+      says: |
         note: '2.1' and 2 more served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops them (inactive.json:3)
         warning: 2 placement groups have the state 'unknown' in inactive.json (inactive.json:4)
-        note: 4 replicas of placement groups were on failed OSDs, and on which ones is a guess (inactive.json:5)
-        note: 5 copies of placement groups are on no OSD, and left out (inactive.json:6)
     - run: sql tree.json dump.json inactive.json "SELECT name, writes, reads FROM grps"
       exit: 0
       stdout: |
@@ -895,12 +771,11 @@
     # rules that take several buckets; a rack with the name of a zone is one; a rule over rows, which there are none of
     - run: import crushmap.txt dump.json pgs.json
       exit: 0
-      stdout: |
-        # faultline import crushmap.txt dump.json pgs.json
+      facts: |
+        printed: note*3
         faultline: 1
         title: Ceph, from crushmap.txt, dump.json and pgs.json
         levels: [region, az, host, osd]
-
         topology:
           eu-north-1:
             eu-north-1a:
@@ -909,103 +784,102 @@
             eu-north-1b:
               b1: [osd.2]
               b2: [osd.3]
-
         services:
-          any-osd:                            # pool 6
+          any-osd:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "6.0": [osd.0, osd.1, osd.2]
-          mixed:                              # pool 5
+          mixed:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "5.0": [osd.0, osd.1, osd.2]
-          primary-on-ssd:                     # pool 2
+          primary-on-ssd:
             system: ceph
             min_size: 2
-            spread: {host: 2}                 # rule primary_on_ssd
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            spread: {host: 2}
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.0, osd.1, osd.2]
-          rows:                               # pool 4
+          rows:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "4.0": [osd.0, osd.1, osd.2]
-          several-on-a-host:                  # pool 3
+          several-on-a-host:
             system: ceph
             min_size: 2
-            spread: {az: 4, host: 2}          # rule several_on_a_host
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            spread: {az: 4, host: 2}
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "3.0": [osd.0, osd.1, osd.2]
-          two-racks:                          # pool 1
+          two-racks:
             system: ceph
             min_size: 2
-            spread: {az: 2, host: 1}          # rule two_racks
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            spread: {az: 2, host: 1}
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.1, osd.2]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           exports-skipped:
-            text: 1 level of a placement rule has no domains here, so the rule is imported without it
             reading: none
-      stderr: |
-        crushmap.txt: Ceph, crushtool -d: 4 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 6 shards, no machines
+      mentions: |
+        4 | 6 | mixed spread 89 | 1 | 6 | 5 | 2 | 4 | 3 | 1 | 1
+      says: |
         note: the CRUSH rule 'mixed' takes several buckets in a way that 'spread' can't express (crushmap.txt:89)
-        note: racks have the names of cloud zones, and are imported as zones; '--level rack=rack' keeps racks
         note: 1 level of a placement rule has no domains here, so the rule is imported without it
+        text: 1 level of a placement rule has no domains here, so the rule is imported without it
     # each missing member is an error
     - run: import bucket-without-name.json
       exit: 1
-      stderr: |
-        bucket-without-name.json:1:81: error[FL091] a node must have 'id', 'name' and 'type', in nodes[1]
-          |
-        1 | ...lt","type":"root","type_id":11,"children":[-2]},{"id":-2,"type":"host","type_id":1,"children":[0]}],"stray":[]}
-          |                                                    ^
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        id name type 1
+      says: |
+        a node must have 'id', 'name' and 'type', in nodes[1]
     - run: import bad-child.json
       exit: 1
-      stderr: |
-        bad-child.json:1:76: error[FL091] the ID of a bucket or an OSD is expected, in nodes[0].children[0]
-          |
-        1 | {"nodes":[{"id":-1,"name":"default","type":"root","type_id":11,"children":["x"]}],"stray":[]}
-          |                                                                            ^~~
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        0 0
+      says: |
+        the ID of a bucket or an OSD is expected, in nodes[0].children[0]
     - run: import crush-without-name.json
       exit: 1
-      stderr: |
-        crush-without-name.json:1:13: error[FL091] a bucket must have 'id', 'name' and 'type_name', in buckets[0]
-          |
-        1 | {"buckets":[{"id":-1,"type_name":"host","items":[]}],"rules":[{"steps":[]}]}
-          |             ^
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        id name type_name 0
+      says: |
+        a bucket must have 'id', 'name' and 'type_name', in buckets[0]
     - run: import step-without-op.json
       exit: 1
-      stderr: |
-        step-without-op.json:1:49: error[FL091] a step of a rule must have 'op', in rules[0].steps[0]
-          |
-        1 | {"rules":[{"rule_id":0,"rule_name":"r","steps":[{"num":0}]}],"buckets":[{"id":-1,"type_name":"host","name":"a","...
-          |                                                 ^
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        op 0 0
+      says: |
+        a step of a rule must have 'op', in rules[0].steps[0]
     - run: import osd-without-number.json
       exit: 1
-      stderr: |
-        osd-without-number.json:1:64: error[FL091] an OSD must have its number in 'osd', in osds[1]
-          |
-        1 | {"pools":[{"pool":1,"pool_name":"a"}],"osds":[{"osd":0,"up":1},{"up":0}]}
-          |                                                                ^
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        osd 1
+      says: |
+        an OSD must have its number in 'osd', in osds[1]
     - run: import health.txt
       exit: 1
-      stderr: |
-        health.txt:1:1: error[FL091] this has no locations: run 'ceph osd tree -f json', 'ceph osd dump -f json' and 'ceph pg dump -f json'
-          |
-        1 | HEALTH_WARN 1 osds down; Degraded data redundancy
-          | ^
-          = fix: 'faultline import --how ceph' shows what to run
+      facts: |
+        printed: error[FL091]
+      says: |
+        this has no locations: run 'ceph osd tree -f json', 'ceph osd dump -f json' and 'ceph pg dump -f json'
 
 - name: import-ceph-stretch
   fixture: import-ceph-stretch
@@ -1013,12 +887,10 @@
     # two sites, each with two copies, and a monitor in a third place; the order of files does not matter
     - run: import tree.json dump.json pgs.json monitors.json
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json pgs.json monitors.json
+      facts: |
         faultline: 1
         title: Ceph, from tree.json, dump.json, pgs.json and monitors.json
         levels: [dc, host, osd]
-
         topology:
           north:
             n1: [mon.n1, osd.0]
@@ -1028,33 +900,27 @@
             s2: [mon.s2, osd.3]
           third:
             arbiter: [mon.arbiter]
-
         services:
           mons:
             system: consensus
-            survive: {writes: [dc], reads: [dc], data: [dc]} # default requirement
+            survive: {writes: [dc], reads: [dc], data: [dc]}
             replicas: [mon.arbiter, mon.n1, mon.n2, mon.s1, mon.s2]
-          vms:                                # pool 1
+          vms:
             system: ceph-stretch
             site: dc
             needs: {mons: freeze}
-            survive: {writes: [dc], reads: [dc], data: [dc]} # default requirement
+            survive: {writes: [dc], reads: [dc], data: [dc]}
             shards:
               "1.0": [osd.0, osd.1, osd.2, osd.3]
               "1.1": [osd.3, osd.2, osd.1, osd.0]
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 4 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 2 shards, no machines
-        monitors.json: Ceph, ceph mon dump: 1 shard, 5 machines
+      mentions: |
+        4 | 2 | 1 5 | 1
     - run: import monitors.json dump.json pgs.json tree.json
       exit: 0
-      stdout: |
-        # faultline import monitors.json dump.json pgs.json tree.json
+      facts: |
         faultline: 1
         title: Ceph, from monitors.json, dump.json, pgs.json and tree.json
         levels: [dc, host, osd]
-
         topology:
           north:
             n1: [mon.n1, osd.0]
@@ -1064,34 +930,31 @@
             s2: [mon.s2, osd.3]
           third:
             arbiter: [mon.arbiter]
-
         services:
           mons:
             system: consensus
-            survive: {writes: [dc], reads: [dc], data: [dc]} # default requirement
+            survive: {writes: [dc], reads: [dc], data: [dc]}
             replicas: [mon.arbiter, mon.n1, mon.n2, mon.s1, mon.s2]
-          vms:                                # pool 1
+          vms:
             system: ceph-stretch
             site: dc
             needs: {mons: freeze}
-            survive: {writes: [dc], reads: [dc], data: [dc]} # default requirement
+            survive: {writes: [dc], reads: [dc], data: [dc]}
             shards:
               "1.0": [osd.0, osd.1, osd.2, osd.3]
               "1.1": [osd.3, osd.2, osd.1, osd.0]
-      stderr: |
-        monitors.json: Ceph, ceph mon dump: 1 shard, 5 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 2 shards, 4 machines
+      mentions: |
+        1 5 | 2 4 | 1
+      says: |
         tree.json: Ceph, ceph osd tree: no more machines
     # what the sites are is not told
     - run: import tree.json pgs.json monitors.json
       exit: 0
-      stdout: |
-        # faultline import tree.json pgs.json monitors.json
+      facts: |
+        printed: note warning
         faultline: 1
         title: Ceph, from tree.json, pgs.json and monitors.json
         levels: [dc, host, osd]
-
         topology:
           north:
             n1: [mon.n1, osd.0]
@@ -1101,40 +964,34 @@
             s2: [mon.s2, osd.3]
           third:
             arbiter: [mon.arbiter]
-
         services:
           mons:
             system: consensus
-            survive: {writes: [dc], reads: [dc], data: [dc]} # default requirement
+            survive: {writes: [dc], reads: [dc], data: [dc]}
             replicas: [mon.arbiter, mon.n1, mon.n2, mon.s1, mon.s2]
           pool-1:
             system: ceph
             needs: {mons: freeze}
-            survive: {writes: [dc], reads: [dc], data: [dc]} # default requirement
+            survive: {writes: [dc], reads: [dc], data: [dc]}
             shards:
               "1.0": [osd.0, osd.1, osd.2, osd.3]
               "1.1": [osd.3, osd.2, osd.1, osd.0]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           ceph-pools:
-            text: no output shows how many copies a pool needs
             reading: more
             run: ceph osd dump -f json
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 4 machines
-        pgs.json: Ceph, ceph pg dump: 2 shards, no machines
-        monitors.json: Ceph, ceph mon dump: 1 shard, 5 machines
+      mentions: |
+        4 | 2 | 1 5 | min_size 1 | 1
+      says: |
         note: the cluster is in stretch mode, but its two sites are unknown: add the output of 'ceph osd dump' and 'ceph osd tree', or give its pools 'system: ceph-stretch' and 'site: LEVEL' without 'min_size' (monitors.json:1)
-        warning: how many copies a pool needs is a guess: add the output of 'ceph osd dump -f json' (pgs.json:1)
     # pools over three sites, without stretch mode
     - run: import tree.json pools.json pgs.json
       exit: 0
-      stdout: |
-        # faultline import tree.json pools.json pgs.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: Ceph, from tree.json, pools.json and pgs.json
         levels: [dc, host, osd]
-
         topology:
           north:
             n1: [osd.0]
@@ -1142,26 +999,21 @@
           south:
             s1: [osd.2]
             s2: [osd.3]
-
         services:
-          vms:                                # pool 1
+          vms:
             system: ceph
             min_size: 3
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "1.0": [osd.0, osd.1, osd.2, osd.3]
               "1.1": [osd.3, osd.2, osd.1, osd.0]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           ceph-skipped:
-            text: 4 copies of placement groups are on no OSD, and left out
             reading: none
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 4 machines
-        pools.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 2 shards, no machines
+      mentions: |
+        4 | 2 | 1 1 | 4 1 | 1 | 4
+      says: |
         note: 1 pool needs copies in several places ('stretch set'), which is not checked: a custom system can require '1 in each dc'
-        note: 4 copies of placement groups are on no OSD, and left out (pgs.json:1)
 
 - name: import-real-ceph-groups-down
   why: 'h1 is back after an outage, and h2 is down: 3 placement groups wait for it'
@@ -1169,24 +1021,22 @@
   steps:
     - run: import tree.json dump.json pgs.json
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json pgs.json
+      facts: |
+        printed: note*4
         faultline: 1
         title: Ceph, from tree.json, dump.json and pgs.json
         levels: [host, osd]
-
         topology:
           h1: [osd.0, osd.1]
           h2: [osd.2, osd.3]
           h3: [osd.4, osd.5]
           h4: [osd.6, osd.7]
-
         services:
-          ec21:                               # pool 4
+          ec21:
             system: ceph-ec
             min_size: 2
             k: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "4.0": [osd.0, osd.5, osd.6]
               "4.1": [osd.6, osd.1, osd.3]
@@ -1196,11 +1046,11 @@
               "4.5": [osd.6, osd.1, osd.5]
               "4.6": [osd.0, osd.6, osd.5]
               "4.7": [osd.1, osd.6, osd.5]
-          ec22:                               # pool 5
+          ec22:
             system: ceph-ec
             min_size: 3
             k: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "5.0": [osd.0, osd.6, osd.5, osd.3]
               "5.1": [osd.7, osd.1, osd.5, osd.2]
@@ -1210,10 +1060,10 @@
               "5.5": [osd.5, osd.0, osd.6, osd.2]
               "5.6": [osd.7, osd.4, osd.1, osd.3]
               "5.7": [osd.6, osd.0, osd.4, osd.2]
-          three:                              # pool 2
+          three:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.1, osd.4, osd.2]
               "2.1": [osd.7, osd.5, osd.3]
@@ -1231,10 +1081,10 @@
               2.d: [osd.5, osd.7, osd.3]
               "2.e": [osd.6, osd.0, osd.2]
               2.f: [osd.4, osd.7, osd.0]
-          two:                                # pool 3
+          two:
             system: ceph
             min_size: 1
-            survive: {writes: [host], reads: [host]} # default requirement
+            survive: {writes: [host], reads: [host]}
             shards:
               "3.0": [osd.5, osd.3]
               "3.1": [osd.6, osd.1]
@@ -1252,32 +1102,27 @@
               3.d: [osd.4, osd.3]
               "3.e": [osd.5, osd.6]
               3.f: [osd.1, osd.2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop ec21/4.1 osd.1 and stop two/3.a osd.1 and stop two/3.f osd.1
             - kill osd.2 osd.3
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 48 shards, no machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.2, osd.3 were down when the export was made; scenario 'as-found' starts with them down (tree.json:1)
-        note: 3 of 136 replicas were up but not in sync, and are stopped in scenario 'as-found'
-        note: 33 replicas of placement groups were on failed OSDs, and on which ones is a guess (pgs.json:1)
+      mentions: |
+        8 | 48 | osd.2 osd.3 as-found 1 | 3 136 as-found | 33 1 | 4 | 5 | 2 | 3
     - run: can tree.json dump.json pgs.json drain osd.0
       exit: 1
-      stdout: |
-        no: osd.0 can't be drained. 2 services would stop.
-
-          Service                          Quorum              Then
-          ec22, 4 of 8 placement groups    2 osds, needs 3     DOWN
-          three, 5 of 16 placement groups  1 in sync, needs 2  DOWN
-          three, 5 of 16 placement groups  2 in sync, needs 2  no spare
-          ec21, 2 of 8 placement groups    2 osds, needs 2     no spare
-
-          already down:  osd.2 and osd.3
-          behind:        osd.1 is not in sync with ec21
+      facts: |
+        verdict: no
+        now={down=/h2/osd.2,/h2/osd.3 stopped=3 writes=3 reads=3 data=3 next={writes={groups=16 domain=/h3/osd.5} reads={groups=16 domain=/h3/osd.5} data={groups=7 domain=/h3/osd.5}}}
+            answer=no
+        stops: service=ec22 name=5.0,5.4,5.5,5.7 harm=writes
+        stops: service=three name=2.2,2.7,2.9,2.a,2.e harm=writes
+        behind: domain=/h1/osd.1 service=ec21
+        doubts: id=ceph-ec-link service=ec21 reading=more
+        doubts: id=ceph-ec-monitors service=ec21 reading=service run="ceph mon dump --format json"
+        doubts: id=ceph-link service=three reading=more
+        doubts: id=ceph-monitors service=three reading=service run="ceph mon dump --format json"
+      mentions: |
+        ec22 4 8 2 3 | 5 16 1 2 | 5 16 2 2 | ec21 2 8 2 2 | osd.2 osd.3 | osd.1 ec21
 
 - name: import-real-ceph-host-down
   why: the OSDs of h1 were killed; all placement groups work
@@ -1285,24 +1130,22 @@
   steps:
     - run: import tree.json dump.json pgs.json
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json pgs.json
+      facts: |
+        printed: note*3
         faultline: 1
         title: Ceph, from tree.json, dump.json and pgs.json
         levels: [host, osd]
-
         topology:
           h1: [osd.0, osd.1]
           h2: [osd.2, osd.3]
           h3: [osd.4, osd.5]
           h4: [osd.6, osd.7]
-
         services:
-          ec21:                               # pool 4
+          ec21:
             system: ceph-ec
             min_size: 2
             k: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "4.0": [osd.5, osd.6, osd.1]
               "4.1": [osd.6, osd.3, osd.0]
@@ -1312,11 +1155,11 @@
               "4.5": [osd.6, osd.5, osd.1]
               "4.6": [osd.6, osd.5, osd.0]
               "4.7": [osd.6, osd.5, osd.1]
-          ec22:                               # pool 5
+          ec22:
             system: ceph-ec
             min_size: 3
             k: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "5.0": [osd.6, osd.3, osd.5, osd.0]
               "5.1": [osd.3, osd.7, osd.5, osd.1]
@@ -1326,10 +1169,10 @@
               "5.5": [osd.5, osd.6, osd.3, osd.1]
               "5.6": [osd.2, osd.7, osd.4, osd.0]
               "5.7": [osd.6, osd.4, osd.2, osd.1]
-          three:                              # pool 2
+          three:
             system: ceph
             min_size: 2
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.3, osd.4, osd.0]
               "2.1": [osd.7, osd.3, osd.5]
@@ -1347,10 +1190,10 @@
               2.d: [osd.5, osd.7, osd.3]
               "2.e": [osd.6, osd.2, osd.0]
               2.f: [osd.4, osd.7, osd.1]
-          two:                                # pool 3
+          two:
             system: ceph
             min_size: 1
-            survive: {writes: [host], reads: [host]} # default requirement
+            survive: {writes: [host], reads: [host]}
             shards:
               "3.0": [osd.5, osd.2]
               "3.1": [osd.6, osd.0]
@@ -1368,74 +1211,88 @@
               3.d: [osd.3, osd.4]
               "3.e": [osd.5, osd.6]
               3.f: [osd.2, osd.0]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill osd.0 osd.1
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 48 shards, no machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: osd.0, osd.1 were down when the export was made; scenario 'as-found' starts with them down (tree.json:1)
-        note: 30 replicas of placement groups were on failed OSDs, and on which ones is a guess (pgs.json:1)
+      mentions: |
+        8 | 48 | osd.0 osd.1 as-found 1 | 30 1 | 4 | 5 | 2 | 3
     - run: can tree.json dump.json pgs.json drain osd.2
       exit: 1
-      stdout: |
-        no: osd.2 can't be drained. 3 services would stop.
-
-          Service                        Quorum              Then
-          ec22, 3 of 8 placement groups  2 osds, needs 3     DOWN
-          three, placement group 2.e     1 in sync, needs 2  DOWN
-          three, placement group 2.3     2 in sync, needs 2  no spare
-          two, placement group 3.f       0 in sync, needs 1  DOWN
-          two, 4 of 16 placement groups  1 in sync, needs 1  no spare
-          ec21, placement group 4.3      2 osds, needs 2     no spare
-
-          already down:  osd.0 and osd.1
-          first:         move 5.4 of ec22 from osd.2 to osd.3
-                         move 5.6 of ec22 from osd.2 to osd.3
-                         move 5.7 of ec22 from osd.2 to osd.3
-                         2 more edits, which --format json lists
+      facts: |
+        verdict: no
+        now={down=/h1/osd.0,/h1/osd.1 writes=0 reads=0 data=0 next={writes={groups=15 domain=/h4/osd.6} reads={groups=15 domain=/h4/osd.6} data={groups=7 domain=/h4/osd.6}}}
+            answer=no
+        stops: service=ec22 name=5.4,5.6,5.7 harm=writes
+        stops: service=three name=2.e harm=writes
+        stops: service=two name=3.f harm=writes
+        first: do=move service=ec22 name=5.4,5.6,5.7 from=/h2/osd.2 to=/h2/osd.3
+        first: do=move service=three name=2.e from=/h2/osd.2 to=/h2/osd.3
+        first: do=move service=two name=3.f from=/h2/osd.2 to=/h2/osd.3
+        advice: kind=change
+          edits: do=move service=ec22 shard=5.4 from=/h2/osd.2 to=/h2/osd.3 role=voter
+          edits: do=move service=ec22 shard=5.6 from=/h2/osd.2 to=/h2/osd.3 role=voter
+          edits: do=move service=ec22 shard=5.7 from=/h2/osd.2 to=/h2/osd.3 role=voter
+          edits: do=move service=three shard=2.e from=/h2/osd.2 to=/h2/osd.3 role=voter
+          edits: do=move service=two shard=3.f from=/h2/osd.2 to=/h2/osd.3 role=voter
+        doubts: id=ceph-ec-link service=ec21 reading=more
+        doubts: id=ceph-ec-monitors service=ec21 reading=service run="ceph mon dump --format json"
+        doubts: id=ceph-link service=three reading=more
+        doubts: id=ceph-monitors service=three reading=service run="ceph mon dump --format json"
+      mentions: |
+        ec22 3 8 2 3 | 2.e 1 2 | 2.3 2 2 | 3.f 0 1 | 4 16 1 1 | ec21 4.3 2 2 | osd.0 osd.1 | 5.4 ec22 osd.2 osd.3 | 5.6 ec22 osd.2 osd.3
+        5.7 ec22 osd.2 osd.3 | 2
     - run: whatif --verbose tree.json dump.json pgs.json --fail-on outage
       exit: 0
-      stdout: |
+      facts: |
+        killed=/h1/osd.0,/h1/osd.1 leaders={votes=0}
+        services: name=ec21,ec22,three,two status=at-risk
+        groups: service=ec21 name=4.0 replicas=3 live=2 leader=/h3/osd.5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=ec21 name=4.1,4.5,4.6,4.7 replicas=3 live=2 leader=/h4/osd.6 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=30
+        groups: service=ec21 name=4.2,4.3,4.4 replicas=3 live=3 leader=/h4/osd.6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=ec22 name=5.0,5.3,5.7 replicas=4 live=3 leader=/h4/osd.6 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=30
+        groups: service=ec22 name=5.1,5.2 replicas=4 live=3 leader=/h2/osd.3 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=30
+        groups: service=ec22 name=5.4 replicas=4 live=3 leader=/h3/osd.4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=ec22 name=5.5 replicas=4 live=3 leader=/h3/osd.5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=ec22 name=5.6 replicas=4 live=3 leader=/h2/osd.2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=three name=2.0,2.2,2.4,2.7 replicas=3 live=2 leader=/h2/osd.3 status=at-risk writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=30
+        groups: service=three name=2.1,2.3 replicas=3 live=3 leader=/h4/osd.7 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=three name=2.5,2.6,2.f replicas=3 live=2 leader=/h3/osd.4 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=30
+        groups: service=three name=2.8,2.9 replicas=3 live=2 leader=/h4/osd.7 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=30
+        groups: service=three name=2.a,2.c replicas=3 live=2 leader=/h3/osd.5 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=30
+        groups: service=three name=2.b,2.d replicas=3 live=3 leader=/h3/osd.5 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=three name=2.e replicas=3 live=2 leader=/h4/osd.6 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=two name=3.0,3.e replicas=2 live=2 leader=/h3/osd.5 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=two name=3.1,3.b replicas=2 live=1 leader=/h4/osd.6 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=two name=3.2 replicas=2 live=1 leader=/h3/osd.5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=two name=3.3,3.8 replicas=2 live=2 leader=/h4/osd.6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=two name=3.4,3.9 replicas=2 live=2 leader=/h3/osd.4 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=two name=3.5,3.6 replicas=2 live=2 leader=/h2/osd.2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=two name=3.7,3.c,3.d replicas=2 live=2 leader=/h2/osd.3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=two name=3.a replicas=2 live=1 leader=/h2/osd.3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=two name=3.f replicas=2 live=1 leader=/h2/osd.2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+      mentions: |
+        1 heal | 4 | ec21 5 8 2 2 0 0 | ec21 3 8 3 2 0 0 | ec22 8 3 3 0 0 | 12 16 2 2 0 0 | 4 16 3 2 0 0 | 5 16 1 1 0 0 | 11 16 2 1 0 0
+        ec21 5 8 4.0 4.1 4.5 2 | 2 3 | ec22 3 4 | 12 16 2.0 2.2 2.4 9 | 2 3 | 5 16 3.1 3.2 3.a 2 | 1 2
+      says: |
         at risk: as found, all 4 services have no spare.
-
-          Service                           Quorum              Now       Data  RPO  RTO
-          ec21, 5 of 8 placement groups     2 osds, needs 2     no spare  safe  0    0
-          ec21, 3 of 8 placement groups     3 osds, needs 2     running   safe  0    0
-          ec22, 8 placement groups          3 osds, needs 3     no spare  safe  0    0
-          three, 12 of 16 placement groups  2 in sync, needs 2  no spare  safe  0    0
-          three, 4 of 16 placement groups   3 in sync, needs 2  running   safe  0    0
-          two, 5 of 16 placement groups     1 in sync, needs 1  no spare  safe  0    0
-          two, 11 of 16 placement groups    2 in sync, needs 1  running   safe  0    0
-
-          why:  ec21, 5 of 8 placement groups     these are 4.0, 4.1, 4.5 and 2 more
-                                                  2 of 3 replicas are up
-                                                  losing one more can cause an outage
-                ec22                              3 of 4 replicas are up
-                                                  losing one more can cause an outage
-                three, 12 of 16 placement groups  these are 2.0, 2.2, 2.4 and 9 more
-                                                  2 of 3 replicas are up
-                                                  losing one more can cause an outage
-                two, 5 of 16 placement groups     these are 3.1, 3.2, 3.a and 2 more
-                                                  1 of 2 replicas is up
-                                                  losing one more can cause an outage
-      stderr: |
-        faultline: step 1 kills what was down in the exports; begin with 'heal' for everything up
 
 - name: import-real-ceph-up
   fixture: import-real-ceph-up
   steps:
     - run: import tree.json dump.json pgs.json crush.json monitors.json
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json pgs.json crush.json monitors.json
+      facts: |
+        printed: note
         faultline: 1
         title: Ceph, from tree.json, dump.json, pgs.json, crush.json and monitors.json
         levels: [host, osd]
-
         topology:
           a: [mon.a]
           b: [mon.b]
@@ -1444,15 +1301,14 @@
           h2: [osd.2, osd.3]
           h3: [osd.4, osd.5]
           h4: [osd.6, osd.7]
-
         services:
-          ec21:                               # pool 4
+          ec21:
             system: ceph-ec
             min_size: 2
             k: 2
-            spread: {host: 1}                 # rule ec21
+            spread: {host: 1}
             needs: {mons: freeze}
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "4.0": [osd.0, osd.5, osd.6]
               "4.1": [osd.6, osd.3, osd.1]
@@ -1462,13 +1318,13 @@
               "4.5": [osd.6, osd.1, osd.5]
               "4.6": [osd.0, osd.6, osd.5]
               "4.7": [osd.1, osd.6, osd.5]
-          ec22:                               # pool 5
+          ec22:
             system: ceph-ec
             min_size: 3
             k: 2
-            spread: {host: 1}                 # rule ec22
+            spread: {host: 1}
             needs: {mons: freeze}
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "5.0": [osd.0, osd.6, osd.3, osd.5]
               "5.1": [osd.3, osd.7, osd.1, osd.5]
@@ -1480,14 +1336,14 @@
               "5.7": [osd.6, osd.0, osd.4, osd.2]
           mons:
             system: consensus
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             replicas: [mon.a, mon.b, mon.c]
-          three:                              # pool 2
+          three:
             system: ceph
             min_size: 2
-            spread: {host: 1}                 # rule byhost
+            spread: {host: 1}
             needs: {mons: freeze}
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "2.0": [osd.3, osd.1, osd.4]
               "2.1": [osd.7, osd.3, osd.5]
@@ -1505,12 +1361,12 @@
               2.d: [osd.5, osd.7, osd.3]
               "2.e": [osd.6, osd.0, osd.2]
               2.f: [osd.4, osd.7, osd.0]
-          two:                                # pool 3
+          two:
             system: ceph
             min_size: 1
-            spread: {host: 1}                 # rule byhost
+            spread: {host: 1}
             needs: {mons: freeze}
-            survive: {writes: [host], reads: [host]} # default requirement
+            survive: {writes: [host], reads: [host]}
             shards:
               "3.0": [osd.5, osd.2]
               "3.1": [osd.6, osd.1]
@@ -1528,40 +1384,32 @@
               3.d: [osd.3, osd.4]
               "3.e": [osd.5, osd.6]
               3.f: [osd.2, osd.1]
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 48 shards, no machines
-        crush.json: Ceph, ceph osd crush dump: no more machines
-        monitors.json: Ceph, ceph mon dump: 1 shard, 3 machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
+      mentions: |
+        8 | 48 | 1 3 | 4 | ec21 | 5 | ec22 | 2 | 3
     # all OSDs of this cluster have 2 GiB
     - run: import tree.json dump.json pgs.json df.json --only '3.[0-3]'
       exit: 0
-      stdout: |
-        # faultline import tree.json dump.json pgs.json df.json --only '3.[0-3]'
+      facts: |
+        printed: note
         faultline: 1
         title: Ceph, from tree.json, dump.json, pgs.json and df.json
         levels: [host, osd]
-
         topology:
           h1: [osd.0, osd.1]
           h2: [osd.2, osd.3]
           h3: [osd.4, osd.5]
           h4: [osd.6, osd.7]
-
         services:
-          two:                                # pool 3
+          two:
             system: ceph
             min_size: 1
-            survive: {writes: [host], reads: [host]} # default requirement
+            survive: {writes: [host], reads: [host]}
             shards:
               "3.0": [osd.5, osd.2]
               "3.1": [osd.6, osd.1]
               "3.2": [osd.1, osd.5]
               "3.3": [osd.6, osd.2]
-
-        domains:                              # disks at the time of the export
+        domains:
           osd: {capacity: 2.15GB}
           osd.0: {used: 28.1MB}
           osd.1: {used: 28MB}
@@ -1571,9 +1419,5 @@
           osd.5: {used: 28.1MB}
           osd.6: {used: 28.1MB}
           osd.7: {used: 28.1MB}
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 8 machines
-        dump.json: Ceph, ceph osd dump: no more machines
-        pgs.json: Ceph, ceph pg dump: 48 shards, no machines
-        df.json: Ceph, ceph osd df: no more machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
+      mentions: |
+        8 | 48 | 3

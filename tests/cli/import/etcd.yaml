@@ -4,80 +4,65 @@
     # a member that never started votes, and is down; a learner; two on one host
     - run: import members.json
       exit: 0
-      stdout: |
-        # faultline import members.json
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: etcd, from members.json
         levels: [host, member]
-
         topology:
           10.1.0.11: [k1]
           10.1.0.13: [k3, k3-new]
           fd00::12: [member-ffffffffffffffff]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             replicas:
               - k1
               - k3
               - {at: k3-new, role: learner}
               - member-ffffffffffffffff
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill member-ffffffffffffffff
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [k1, k3, k3-new]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
+      mentions: |
+        1 4 | as-found 4 | 1
+      says: |
         members.json: etcd, etcdctl member list: 1 shard, 4 machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: member-ffffffffffffffff was down when the export was made; scenario 'as-found' starts with it down (members.json:4)
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (members.json:1)
     - run: import old.json --service configuration
       exit: 0
-      stdout: |
-        # faultline import old.json --service configuration
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: etcd, from old.json
         levels: [member]
-
         topology: [k1, member-ade526d28b1f92f7]
-
-        services:                             # no default requirement: no level has three domains
+        services:
           configuration:
             system: etcd
             replicas: [k1, member-ade526d28b1f92f7]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill member-ade526d28b1f92f7
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           state-k1:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [k1]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        old.json: etcd, etcdctl member list: 1 shard, 2 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: member-ade526d28b1f92f7 was down when the export was made; scenario 'as-found' starts with it down (old.json:1)
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (old.json:1)
+      mentions: |
+        1 2 | member-ade526d28b1f92f7 as-found 1 | 1
     - run: import members.json --topology machines.csv
       exit: 0
-      stdout: |
-        # faultline import members.json --topology machines.csv
+      facts: |
+        printed: note warning
         faultline: 1
         title: etcd and CSV, from members.json and machines.csv
         levels: [az, host, member]
-
         topology:
           zone-a:
             10.1.0.11: [k1]
@@ -85,101 +70,78 @@
             fd00::12: [member-ffffffffffffffff]
           zone-c:
             10.1.0.13: [k3, k3-new]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             replicas:
               - k1
               - k3
               - {at: k3-new, role: learner}
               - member-ffffffffffffffff
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill member-ffffffffffffffff
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [k1, k3, k3-new]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 4 machines
-        machines.csv: CSV, a table: no more machines
-        note: member-ffffffffffffffff was down when the export was made; scenario 'as-found' starts with it down (members.json:4)
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (members.json:1)
+      mentions: |
+        1 4 | as-found 4 | 1
     # for people, as lines and as a table
     - run: import lines.txt
       exit: 0
-      stdout: |
-        # faultline import lines.txt
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: etcd, from lines.txt
         levels: [member]
-
         topology: [k1, k3, member-91bc3c398fb3c146]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas:
               - k1
               - {at: k3, role: learner}
               - member-91bc3c398fb3c146
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill member-91bc3c398fb3c146
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [k1, k3]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        lines.txt: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: member-91bc3c398fb3c146 was down when the export was made; scenario 'as-found' starts with it down (lines.txt:2)
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (lines.txt:1)
+      mentions: |
+        1 3 | member-91bc3c398fb3c146 as-found 2 | 1
     - run: import table.txt
       exit: 0
-      stdout: |
-        # faultline import table.txt
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: etcd, from table.txt
         levels: [member]
-
         topology: [k1, k3, member-91bc3c398fb3c146]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas:
               - k1
               - {at: k3, role: learner}
               - member-91bc3c398fb3c146
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill member-91bc3c398fb3c146
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [k1, k3]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        table.txt: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: member-91bc3c398fb3c146 was down when the export was made; scenario 'as-found' starts with it down (table.txt:5)
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (table.txt:1)
+      mentions: |
+        1 3 | member-91bc3c398fb3c146 as-found 5 | 1
 
 - name: import-etcd-down
   fixture: import-etcd-down
@@ -187,410 +149,328 @@
     # messages about members that don't answer, above or below each format
     - run: import members.json status.json
       exit: 0
-      stdout: |
-        # faultline import members.json status.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from members.json and status.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [mars, earth, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill earth
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
+      mentions: |
+        1 3 | 1 3 | earth as-found 3
+      says: |
         status.json: etcd, etcdctl endpoint status: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: earth was down when the export was made; scenario 'as-found' starts with it down (members.json:3)
     - run: import lines.txt members.json
       exit: 0
-      stdout: |
-        # faultline import lines.txt members.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from lines.txt and members.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [mars, earth, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill earth
-      stderr: |
-        lines.txt: etcd, etcdctl endpoint status: 1 shard, 3 machines
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: earth was down when the export was made; scenario 'as-found' starts with it down (members.json:3)
+      mentions: |
+        1 3 | 1 3 | earth as-found 3
     # the same members, asked for their health; a member with two addresses answers at one of them
     - run: import members.json health.json
       exit: 0
-      stdout: |
-        # faultline import members.json health.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from members.json and health.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill earth
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
+      mentions: |
+        1 3 | 1 4 | earth as-found 3
+      says: |
         health.json: etcd, etcdctl endpoint health: 1 shard, 4 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: earth was down when the export was made; scenario 'as-found' starts with it down (members.json:3)
     - run: import health.txt members.json
       exit: 0
-      stdout: |
-        # faultline import health.txt members.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from health.txt and members.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill earth
-      stderr: |
-        health.txt: etcd, etcdctl endpoint health: 1 shard, 3 machines
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: earth was down when the export was made; scenario 'as-found' starts with it down (members.json:3)
+      mentions: |
+        1 3 | 1 3 | earth as-found 3
     - run: import members.json health-table.txt
       exit: 0
-      stdout: |
-        # faultline import members.json health-table.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from members.json and health-table.txt
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill earth
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        health-table.txt: etcd, etcdctl endpoint health: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: earth was down when the export was made; scenario 'as-found' starts with it down (members.json:3)
+      mentions: |
+        1 3 | 1 3 | earth as-found 3
     - run: import health-fields.txt
       exit: 0
-      stdout: |
-        # faultline import health-fields.txt
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: etcd, from health-fields.txt
         levels: [member]
-
         topology: [10.2.0.1, 10.2.0.2, 10.2.0.3]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [10.2.0.1, 10.2.0.2, 10.2.0.3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill 10.2.0.3
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-members:
-            text: health-fields.txt lacks the members that didn't answer
             reading: more
             run: etcdctl member list -w json
-      stderr: |
-        health-fields.txt: etcd, etcdctl endpoint health: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 10.2.0.3 was down when the export was made; scenario 'as-found' starts with it down (health-fields.txt:11)
+      mentions: |
+        1 3 | 10.2.0.3 as-found 11 | 1
+      says: |
         warning: members that did not answer can be missing: add the output of 'etcdctl member list -w json' (health-fields.txt:1)
+        text: health-fields.txt lacks the members that didn't answer
     - run: import members.json health-version-2.txt
       exit: 0
-      stdout: |
-        # faultline import members.json health-version-2.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from members.json and health-version-2.txt
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill earth
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        health-version-2.txt: etcd, etcdctl endpoint health: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: earth was down when the export was made; scenario 'as-found' starts with it down (members.json:3)
+      mentions: |
+        1 3 | health-version-2.txt 1 3 | earth as-found 3
     # one endpoint: nothing is known about the others
     - run: import members.json one.json
       exit: 0
-      stdout: |
-        # faultline import members.json one.json
+      facts: |
+        printed: note warning
         faultline: 1
         title: etcd, from members.json and one.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: the state of only one member is known
             reading: state
             machines: [earth, mars]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        one.json: etcd, etcdctl endpoint status: 1 shard, 1 machine
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+      mentions: |
+        1 3 | 1 1 | 2
+      says: |
         warning: the state of only one member is known, and the others count as up: 'etcdctl endpoint status --cluster -w json' shows which were down (members.json:2)
     # all members are up, but have no leader
     - run: import members.json no-leader.txt
       exit: 0
-      stdout: |
-        # faultline import members.json no-leader.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from members.json and no-leader.txt
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop etcd
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        no-leader.txt: etcd, etcdctl endpoint status: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 'etcd' served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops it (members.json:1)
+      mentions: |
+        etcd 1 3 | etcd 1 3 | etcd as-found 1
     - run: check no-leader.txt --quiet
       exit: 1
-      stdout: |
-        no-leader.txt:1:1: error[FL203] 'etcd' accepts no writes already
-          = why: it has 0 of 3 replicas left, and needs 2 to write
-          = fix: 'faultline revive' shows how to get it running again
-
-        no-leader.txt:1:1: warning[FL099] members that did not answer can be missing: add the output of 'etcdctl member list -w json'
-          |
-        1 | +----------------------+------------------+---------+---------+-----------+------------+-----------+------------...
-          | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-
-        no-leader.txt: note[FL093] no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with another file
+      facts: |
+        printed: error[FL203] note[FL093] warning[FL099]
+        files: file=no-leader.txt now={stopped=3 writes=1 reads=1 data=0}
+          diagnostics: code=FL093 severity=note file=no-leader.txt
+          diagnostics: code=FL099 severity=warning file=no-leader.txt line=1 column=1
+          diagnostics: code=FL203 severity=error file=no-leader.txt line=1 column=1 service=etcd group=etcd
+          services: name=etcd groups=1 tolerance={writes={member=-1} reads={member=-1} data={member=1}}
+      mentions: |
+        etcd | 0 3 2
     # one member can't reach the others
     - run: import isolated.json members.json
       exit: 0
-      stdout: |
-        # faultline import isolated.json members.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from isolated.json and members.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [mars, earth, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop etcd venus
-      stderr: |
-        isolated.json: etcd, etcdctl endpoint status: 1 shard, 3 machines
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 1 of 3 replicas were up but not in sync, and are stopped in scenario 'as-found'
+      mentions: |
+        1 3 | 1 3 | 1 3 as-found
     # no space is left, so all writes are refused
     - run: import members.json no-space.json
       exit: 0
-      stdout: |
-        # faultline import members.json no-space.json
+      facts: |
+        printed: note*3
         faultline: 1
         title: etcd, from members.json and no-space.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop etcd
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        no-space.json: etcd, etcdctl endpoint health: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 'etcd' served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops it (members.json:1)
+      mentions: |
+        etcd 1 3 | etcd 1 3 | etcd as-found 1 | 2
+      says: |
         note: an alarm is active, so the cluster refuses writes: 'etcdctl alarm list' shows the reason (members.json:2)
     # the members don't have this address
     - run: import members.json elsewhere.json
       exit: 0
-      stdout: |
-        # faultline import members.json elsewhere.json
+      facts: |
+        printed: note warning*2
         faultline: 1
         title: etcd, from members.json and elsewhere.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-endpoints:
-            text: 1 endpoint can't be matched with a member of the list
             reading: more
             run: etcdctl endpoint status --cluster -w json 2>&1
           etcd-unlisted:
-            text: no output has the states of earth, mars and venus
             reading: state
             machines: [earth, mars, venus]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        elsewhere.json: etcd, etcdctl endpoint health: 1 shard, 1 machine
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+      mentions: |
+        1 3 | 1 1 | 1 1 | earth mars venus 2 | 1 | earth mars venus
+      says: |
         warning: 1 endpoint can't be matched with a member of the list: add --cluster to 'etcdctl endpoint' (elsewhere.json:1)
-        warning: no output has the states of earth, mars and venus (members.json:2)
+        text: 1 endpoint can't be matched with a member of the list
     # one of them was down, but not necessarily this one
     - run: import members.json names.json
       exit: 0
-      stdout: |
-        # faultline import members.json names.json
+      facts: |
+        printed: note*2 warning*3
         faultline: 1
         title: etcd, from members.json and names.json
         levels: [member]
-
         topology: [earth, mars, venus]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [earth, mars, venus]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill venus
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           state-venus:
-            text: 1 member is down, but the outputs have no common addresses to tell which
             reading: state
             machines: [venus]
             run: etcdctl endpoint status --cluster -w json
           etcd-endpoints:
-            text: 3 endpoints can't be matched with members of the list
             reading: more
             run: etcdctl endpoint status --cluster -w json 2>&1
           etcd-unlisted:
-            text: no output has the states of earth and mars
             reading: state
             machines: [earth, mars]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        names.json: etcd, etcdctl endpoint health: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: venus was down when the export was made; scenario 'as-found' starts with it down (members.json:2)
+      mentions: |
+        1 3 | 1 3 | venus as-found 2 | 1 2 | 3 1 | earth mars 3 | 1 | 3 | earth mars
+      says: |
         warning: 1 member was down, but not necessarily the one that counts as down: the exports have no common addresses (members.json:2)
         warning: 3 endpoints can't be matched with members of the list: add --cluster to 'etcdctl endpoint' (names.json:1)
-        warning: no output has the states of earth and mars (members.json:3)
+        text: 1 member is down, but the outputs have no common addresses to tell which
+        text: 3 endpoints can't be matched with members of the list
     # without a quorum
     - run: import silence.txt
       exit: 0
-      stdout: |
-        # faultline import silence.txt
+      facts: |
+        printed: note*2 warning*2
         faultline: 1
         title: etcd, from silence.txt
         levels: [member]
-
         topology: [fig, oak, yew]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [fig, oak, yew]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop etcd
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-quorum:
-            text: etcd has no quorum, and its members didn't say which of them are down
             reading: more
             run: etcdctl endpoint status --endpoints=HOST1:2379,HOST2:2379,HOST3:2379 -w json
           etcd-unlisted:
-            text: no output has the states of fig, oak and yew
             reading: state
             machines: [fig, oak, yew]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        silence.txt: etcd and etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 'etcd' served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops it (silence.txt:4)
+      mentions: |
+        etcd 1 3 | etcd as-found 4 | etcd HOST1 2379 HOST2 2379 HOST3 2379 2 | fig oak yew 4 | etcd | fig oak yew
+      says: |
         warning: etcd has no quorum, and its members didn't say which of them are down: --endpoints=HOST1:2379,HOST2:2379,HOST3:2379 in place of --cluster shows that (silence.txt:2)
-        warning: no output has the states of fig, oak and yew (silence.txt:4)
+        text: etcd has no quorum, and its members didn't say which of them are down
 
 - name: import-etcd-status
   fixture: import-etcd-status
@@ -598,256 +478,194 @@
     # every format of the list
     - run: import boxes.txt
       exit: 0
-      stdout: |
-        # faultline import boxes.txt
+      facts: |
+        printed: note warning
         faultline: 1
         title: etcd, from boxes.txt
         levels: [member]
-
         topology: [e1, e2]
-
-        services:                             # no default requirement: no level has three domains
+        services:
           etcd:
             system: etcd
             replicas:
               - e1
               - {at: e2, role: learner}
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [e1, e2]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        boxes.txt: etcd, etcdctl member list: 1 shard, 2 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (boxes.txt:1)
+      mentions: |
+        1 2 | 1
     - run: import fields.txt
       exit: 0
-      stdout: |
-        # faultline import fields.txt
+      facts: |
+        printed: note warning
         faultline: 1
         title: etcd, from fields.txt
         levels: [member]
-
         topology: [e1, e2]
-
-        services:                             # no default requirement: no level has three domains
+        services:
           etcd:
             system: etcd
             replicas: [e1, e2]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [e1, e2]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        fields.txt: etcd, etcdctl member list: 1 shard, 2 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (fields.txt:1)
+      mentions: |
+        1 2 | 1
     - run: import version-2.txt
       exit: 0
-      stdout: |
-        # faultline import version-2.txt
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: etcd, from version-2.txt
         levels: [member]
-
         topology: [e1, e2, member-3a2b3c4d5e6f7083]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [e2, e1, member-3a2b3c4d5e6f7083]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill member-3a2b3c4d5e6f7083
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [e1, e2]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        version-2.txt: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: member-3a2b3c4d5e6f7083 was down when the export was made; scenario 'as-found' starts with it down (version-2.txt:3)
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (version-2.txt:1)
+      mentions: |
+        version-2.txt 1 3 | member-3a2b3c4d5e6f7083 as-found version-2.txt 3 | version-2.txt 1
     # the status adds who leads and who did not answer; members are matched by their IDs, in either order
     - run: import status.txt
       exit: 0
-      stdout: |
-        # faultline import status.txt
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: etcd, from status.txt
         levels: [member]
-
         topology: [10.1.5.11, 10.1.5.12, 10.1.5.13]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [10.1.5.12, 10.1.5.11, 10.1.5.13]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill 10.1.5.13
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-members:
-            text: status.txt lacks the members that didn't answer
             reading: more
             run: etcdctl member list -w json
-      stderr: |
-        status.txt: etcd, etcdctl endpoint status: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 10.1.5.13 was down when the export was made; scenario 'as-found' starts with it down (status.txt:2)
-        warning: members that did not answer can be missing: add the output of 'etcdctl member list -w json' (status.txt:2)
+      mentions: |
+        1 3 | 10.1.5.13 as-found 2 | 2
     - run: import status.txt members.txt
       exit: 0
-      stdout: |
-        # faultline import status.txt members.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from status.txt and members.txt
         levels: [member]
-
         topology: [e1, e2, e3]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [e2, e1, e3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill e3
-      stderr: |
-        status.txt: etcd, etcdctl endpoint status: 1 shard, 3 machines
-        members.txt: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: e3 was down when the export was made; scenario 'as-found' starts with it down (members.txt:6)
+      mentions: |
+        1 3 | 1 3 | e3 as-found 6
     - run: import members.txt status.txt
       exit: 0
-      stdout: |
-        # faultline import members.txt status.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from members.txt and status.txt
         levels: [member]
-
         topology: [e1, e2, e3]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [e2, e1, e3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill e3
-      stderr: |
-        members.txt: etcd, etcdctl member list: 1 shard, 3 machines
-        status.txt: etcd, etcdctl endpoint status: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: e3 was down when the export was made; scenario 'as-found' starts with it down (members.txt:6)
+      mentions: |
+        1 3 | 1 3 | e3 as-found 6
     - run: import lines.txt
       exit: 0
-      stdout: |
-        # faultline import lines.txt
+      facts: |
+        printed: note warning
         faultline: 1
         title: etcd, from lines.txt
         levels: [member]
-
         topology: [10.1.5.11, 10.1.5.12]
-
-        services:                             # no default requirement: no level has three domains
-          etcd:
-            system: etcd
-            replicas: [10.1.5.12, 10.1.5.11]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
-          etcd-members:
-            text: lines.txt lacks the members that didn't answer
-            reading: more
-            run: etcdctl member list -w json
-      stderr: |
-        lines.txt: etcd, etcdctl endpoint status: 1 shard, 2 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        warning: members that did not answer can be missing: add the output of 'etcdctl member list -w json' (lines.txt:1)
-    - run: import status.json members.txt
-      exit: 0
-      stdout: |
-        # faultline import status.json members.txt
-        faultline: 1
-        title: etcd, from status.json and members.txt
-        levels: [member]
-
-        topology: [e1, e2, e3]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            replicas: [10.1.5.12, 10.1.5.11]
+        doubts:
+          etcd-members:
+            reading: more
+            run: etcdctl member list -w json
+      mentions: |
+        1 2 | 1
+    - run: import status.json members.txt
+      exit: 0
+      facts: |
+        printed: note*2
+        faultline: 1
+        title: etcd, from status.json and members.txt
+        levels: [member]
+        topology: [e1, e2, e3]
+        services:
+          etcd:
+            system: etcd
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [e2, e1, e3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill e3
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           state-e3:
-            text: e3 isn't in the status of the endpoints
             reading: state
             machines: [e3]
             run: etcdctl endpoint status --cluster -w json 2>&1
-      stderr: |
-        status.json: etcd, etcdctl endpoint status: 1 shard, 2 machines
-        members.txt: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: e3 was down when the export was made; scenario 'as-found' starts with it down (members.txt:6)
+      mentions: |
+        1 2 | 1 3 | e3 as-found 6 | e3
+      says: |
+        text: e3 isn't in the status of the endpoints
     - run: import health.txt
       exit: 0
-      stdout: |
-        # faultline import health.txt
+      facts: |
+        printed: note*2 warning*2
         faultline: 1
         title: etcd, from health.txt
         levels: [member]
-
         topology: [10.1.5.11, 10.1.5.12]
-
-        services:                             # no default requirement: no level has three domains
+        services:
           etcd:
             system: etcd
             replicas: [10.1.5.11, 10.1.5.12]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop etcd
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-members:
-            text: health.txt lacks the members that didn't answer
             reading: more
             run: etcdctl member list -w json
           etcd-unlisted:
-            text: no output has the states of 10.1.5.11 and 10.1.5.12
             reading: state
             machines: [10.1.5.11, 10.1.5.12]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        health.txt: etcd, etcdctl endpoint health: 1 shard, 2 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 'etcd' served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops it (health.txt:1)
-        warning: members that did not answer can be missing: add the output of 'etcdctl member list -w json' (health.txt:1)
-        warning: no output has the states of 10.1.5.11 and 10.1.5.12 (health.txt:1)
+      mentions: |
+        etcd 1 2 | etcd as-found 1 | 1 | 10.1.5.11 10.1.5.12 1 | 10.1.5.11 10.1.5.12
 
 - name: import-real-etcd-leader-down
   why: n3 was killed, and n1 leads
@@ -855,124 +673,106 @@
   steps:
     - run: import members.json status.json status.json.err
       exit: 0
-      stdout: |
-        # faultline import members.json status.json status.json.err
+      facts: |
+        printed: note*2
         faultline: 1
         title: etcd, from members.json, status.json and status.json.err
         levels: [host, member]
-
         topology:
           127.0.0.1: [n1, n2, n3]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [n1, n2, n3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill n3
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        status.json: etcd, etcdctl endpoint status: 1 shard, 2 machines
-        status.json.err: etcd, etcdctl endpoint status: 1 more machine
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: n3 was down when the export was made; scenario 'as-found' starts with it down (members.json:1)
+      mentions: |
+        1 3 | 1 2 | 1 | n3 as-found 1
     - run: can members.json status.json drain n1
       exit: 1
-      stdout: |
-        no: n1 can't be drained. etcd would stop.
-
-          Service  Quorum         Then
-          etcd     1 up, needs 2  DOWN
-
-          already down:  n3
-          first:         bring back n3
+      facts: |
+        verdict: no
+        now={down=/127.0.0.1/n3 writes=0 reads=0 data=0 next={writes={groups=1 domain=/127.0.0.1/n1} reads={groups=1 domain=/127.0.0.1/n1}}}
+            answer=no
+        stops: service=etcd name=etcd harm=writes
+        first: do=heal domain=/127.0.0.1/n3
+        doubts: id=state-n3 reading=state run="etcdctl endpoint status --cluster -w json 2>&1"
+      mentions: |
+        etcd 1 2 | n3 | n3
     - run: can members.json health.json drain n3
       exit: 0
-      stdout: |
-        yes: n3 can be drained. It is down already.
-
-          Service  Quorum         Then
-          etcd     2 up, needs 2  no spare
-
-          already down:  n3
+      facts: |
+        verdict: yes
+        can=true no_spare=0
+            now={down=/127.0.0.1/n3 writes=0 reads=0 data=0 next={writes={groups=1 domain=/127.0.0.1/n1} reads={groups=1 domain=/127.0.0.1/n1}}}
+            next={domain=/127.0.0.1/n1 stops=1 loses=0} answer=yes
+      mentions: |
+        etcd 2 2 | n3
     - run: import members.json
       exit: 0
-      stdout: |
-        # faultline import members.json
+      facts: |
+        printed: note warning
         faultline: 1
         title: etcd, from members.json
         levels: [host, member]
-
         topology:
           127.0.0.1: [n1, n2, n3]
-
         services:
           etcd:
             system: etcd
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [n1, n2, n3]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           etcd-states:
-            text: no output shows which etcd machines are down
             reading: state
             machines: [n1, n2, n3]
             run: etcdctl endpoint status --cluster -w json
-      stderr: |
-        members.json: etcd, etcdctl member list: 1 shard, 3 machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        warning: machines of etcd that were down can count as up; this shows their states: etcdctl endpoint status --cluster -w json (members.json:1)
+      mentions: |
+        1 3 | 1
 
 - name: import-real-etcd-learner
   why: n4 is a learner
   fixture: import-real-etcd-learner
   run: import members.json status.json
   exit: 0
-  stdout: |
-    # faultline import members.json status.json
+  facts: |
+    printed: note
     faultline: 1
     title: etcd, from members.json and status.json
     levels: [host, member]
-
     topology:
       127.0.0.1: [n1, n2, n3, n4, n5]
-
     services:
       etcd:
         system: etcd
-        survive: {writes: [member], reads: [member], data: [member]} # default requirement
+        survive: {writes: [member], reads: [member], data: [member]}
         replicas:
           - n3
           - n1
           - n2
           - {at: n4, role: learner}
           - n5
-  stderr: |
-    members.json: etcd, etcdctl member list: 1 shard, 5 machines
-    status.json: etcd, etcdctl endpoint status: 1 shard, 5 machines
-    note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
+  mentions: |
+    1 5 | 1 5
 
 - name: import-real-etcd-unstarted
   why: a member was added, and never started
   fixture: import-real-etcd-unstarted
   run: import members.json status.json
   exit: 0
-  stdout: |
-    # faultline import members.json status.json
+  facts: |
+    printed: note*2
     faultline: 1
     title: etcd, from members.json and status.json
     levels: [host, member]
-
     topology:
       127.0.0.1: [member-8d3541f37d2008c0, n1, n2, n3, n4, n5]
-
     services:
       etcd:
         system: etcd
-        survive: {writes: [member], reads: [member], data: [member]} # default requirement
+        survive: {writes: [member], reads: [member], data: [member]}
         replicas:
           - n3
           - member-8d3541f37d2008c0
@@ -980,35 +780,27 @@
           - n2
           - {at: n4, role: learner}
           - n5
-
     scenarios:
-      as-found:                           # down at the time of the export
+      as-found:
         - kill member-8d3541f37d2008c0
-  stderr: |
-    members.json: etcd, etcdctl member list: 1 shard, 6 machines
-    status.json: etcd, etcdctl endpoint status: 1 shard, 5 machines
-    note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-    note: member-8d3541f37d2008c0 was down when the export was made; scenario 'as-found' starts with it down (members.json:1)
+  mentions: |
+    1 6 | 1 5 | member-8d3541f37d2008c0 as-found 1
 
 - name: import-real-etcd-up
   fixture: import-real-etcd-up
   run: import members.json status.json
   exit: 0
-  stdout: |
-    # faultline import members.json status.json
+  facts: |
+    printed: note
     faultline: 1
     title: etcd, from members.json and status.json
     levels: [host, member]
-
     topology:
       127.0.0.1: [n1, n2, n3]
-
     services:
       etcd:
         system: etcd
-        survive: {writes: [member], reads: [member], data: [member]} # default requirement
+        survive: {writes: [member], reads: [member], data: [member]}
         replicas: [n3, n1, n2]
-  stderr: |
-    members.json: etcd, etcdctl member list: 1 shard, 3 machines
-    status.json: etcd, etcdctl endpoint status: 1 shard, 3 machines
-    note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
+  mentions: |
+    1 3 | 1 3

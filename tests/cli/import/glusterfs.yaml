@@ -3,19 +3,17 @@
   steps:
     - run: import volumes.txt peers.txt
       exit: 0
-      stdout: |
-        # faultline import volumes.txt peers.txt
+      facts: |
+        printed: note*4
         faultline: 1
         title: GlusterFS, from volumes.txt and peers.txt
         levels: [node]
-
         topology: [g1, g2, g3]
-
         services:
           gv0:
             system: glusterfs
             cluster.quorum-type: auto
-            survive: {writes: [node], reads: [node], data: [node]} # default requirement
+            survive: {writes: [node], reads: [node], data: [node]}
             shards:
               gv0-replicate-0:
                 - g1
@@ -30,38 +28,33 @@
             shards:
               old-client-0: [g1]
               old-client-1: [g2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop old
             - kill g3
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           glusterfs-skipped:
-            text: "1 dispersed volume was skipped: only replicas are read"
             reading: none
-      stderr: |
+      mentions: |
+        4 3 | g3 as-found 12 | old-client-0 1 as-found 26 | 1 29 | 1
+      says: |
         volumes.txt: GlusterFS, gluster volume info: 4 shards, 3 machines
         peers.txt: GlusterFS, gluster pool list: no more machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: g3 was down when the export was made; scenario 'as-found' starts with it down (volumes.txt:12)
-        note: 'old-client-0' and 1 more served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops them (volumes.txt:26)
         note: 1 dispersed volume was skipped: only replicas are read (volumes.txt:29)
+        text: "1 dispersed volume was skipped: only replicas are read"
     - run: import volumes.txt
       exit: 0
-      stdout: |
-        # faultline import volumes.txt
+      facts: |
+        printed: note*3 warning
         faultline: 1
         title: GlusterFS, from volumes.txt
         levels: [node]
-
         topology: [g1, g2, g3]
-
         services:
           gv0:
             system: glusterfs
             cluster.quorum-type: auto
-            survive: {writes: [node], reads: [node], data: [node]} # default requirement
+            survive: {writes: [node], reads: [node], data: [node]}
             shards:
               gv0-replicate-0:
                 - g1
@@ -76,50 +69,42 @@
             shards:
               old-client-0: [g1]
               old-client-1: [g2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop old
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           glusterfs-skipped:
-            text: "1 dispersed volume was skipped: only replicas are read"
             reading: none
           glusterfs-states:
-            text: no output shows which GlusterFS machines are down
             reading: state
             machines: [g1, g2, g3]
             run: gluster pool list
-      stderr: |
-        volumes.txt: GlusterFS, gluster volume info: 4 shards, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
+      mentions: |
+        4 3 | 2 | old-client-0 1 as-found 26 | 1 29 | 1
+      says: |
         warning: machines of GlusterFS that were down can count as up; this shows their states: gluster pool list (volumes.txt:2)
-        note: 'old-client-0' and 1 more served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops them (volumes.txt:26)
-        note: 1 dispersed volume was skipped: only replicas are read (volumes.txt:29)
+        text: no output shows which GlusterFS machines are down
     - run: import peers.txt
       exit: 0
-      stdout: |
-        # faultline import peers.txt
+      facts: |
+        printed: note
         faultline: 1
         title: GlusterFS, from peers.txt
         levels: [node]
-
         topology: [g2, g3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill g3
-      stderr: |
-        peers.txt: GlusterFS, gluster pool list: 2 machines
-        note: g3 was down when the export was made; scenario 'as-found' starts with it down (peers.txt:3)
+      mentions: |
+        2 | g3 as-found 3
     - run: import cut.txt volumes.txt
       exit: 1
-      stderr: |
-        volumes.txt: GlusterFS, gluster volume info: 4 shards, 3 machines
-        cut.txt:2:1: error[FL091] a peer must have a host, and be Connected or Disconnected
-          |
-        2 | 3f8e0a0c g2
-          | ^~~~~~~~~~~
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        4 3
+      says: |
+        a peer must have a host, and be Connected or Disconnected
     - run: import --how glusterfs
       exit: 0
       stdout: |

@@ -61,97 +61,83 @@
         different racks. The output of 'kafka-broker-api-versions.sh' also lacks the racks of brokers that are down.
     - run: import cut.txt
       exit: 1
-      stderr: |
-        cut.txt:1:8: error[FL092] the topic 'orders' has 3 partitions, but only 1 of them are here
-          |
-        1 | Topic: orders   PartitionCount: 3   ReplicationFactor: 1    Configs: 
-          |        ^~~~~~
+      facts: |
+        printed: error[FL092]
+      mentions: |
+        orders 3 1
+      says: |
+        the topic 'orders' has 3 partitions, but only 1 of them are here
     - run: import filtered.txt
       exit: 0
-      stdout: |
-        # faultline import filtered.txt
+      facts: |
+        printed: note*4 warning*2
         faultline: 1
         title: Kafka, from filtered.txt
         levels: [broker]
-
         topology: [broker-1, broker-2]
-
-        services:                             # no default requirement: no level has three domains
+        services:
           kafka:
             system: kafka
             shards:
               orders-0: [broker-1, broker-2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop kafka
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kafka-partitions:
-            text: filtered.txt has only some partitions
             reading: more
             run: kafka-topics.sh --bootstrap-server HOST:9092 --describe
           kafka-min-insync:
-            text: filtered.txt lacks min.insync.replicas, which is usually 2
             reading: value
             services: [kafka]
             else: {min_insync: 2}
             run: kafka-topics.sh --bootstrap-server HOST:9092 --describe
           kafka-unlisted:
-            text: no output has the states of broker-1 and broker-2
             reading: state
             machines: [broker-1, broker-2]
             run: kafka-broker-api-versions.sh --bootstrap-server HOST:9092
-      stderr: |
+      mentions: |
+        1 2 | kafka-broker-api-versions.sh | 1 2 as-found | orders-0 as-found 1 | 1 1 | 1 1 | broker-1 broker-2 1 | 2 | broker-1 broker-2
+      says: |
         filtered.txt: Kafka, kafka-topics --describe: 1 shard, 2 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; 'kafka-broker-api-versions.sh' prints the racks of brokers; add them with --topology FILE
-        note: 1 of 2 replicas were up but not in sync, and are stopped in scenario 'as-found'
         note: 'orders-0' served nothing when the export was made, although enough replicas were up; scenario 'as-found' stops it (filtered.txt:1)
         warning: 1 topic has only some of its partitions here, as filters such as --under-replicated-partitions print it: 'kafka-topics.sh --describe' without filters prints all (filtered.txt:1)
         note: 1 topic comes without its parameters: min.insync.replicas=1 is assumed; 'kafka-topics.sh --describe' prints them
         warning: no output has the states of broker-1 and broker-2 (filtered.txt:1)
+        text: filtered.txt has only some partitions
+        text: filtered.txt lacks min.insync.replicas, which is usually 2
     - run: import letter.txt
       exit: 1
-      stderr: |
-        letter.txt:1:1: error[FL090] this is not in a supported export format
-          |
-        1 | to whom it may concern
-          | ^
-          = fix: 'faultline import' lists the kinds, 'faultline import --how KIND' what to run
+      facts: |
+        printed: error[FL090]
     - run: import utf16.txt
       exit: 1
-      stderr: |
-        utf16.txt:1:1: error[FL090] this is not in a supported export format
-          |
-        1 | Top
-          | ^
-          = fix: 'faultline import' lists the kinds, 'faultline import --how KIND' what to run
+      facts: |
+        printed: error[FL090]
     - run: import shell.json
       exit: 1
-      stderr: |
-        shell.json:1:13: error[FL090] 'NumberLong(…)' is what a shell prints, and no JSON
-          |
-        1 | {"version": NumberLong(1),
-          |             ^~~~~~~~~~
-          = fix: in MongoDB's shell, EJSON.stringify(...) prints JSON
+      facts: |
+        printed: error[FL090]
+      says: |
+        'NumberLong(…)' is what a shell prints, and no JSON
+        in MongoDB's shell, EJSON.stringify(...) prints JSON
     - run: import id.json
       exit: 1
-      stderr: |
-        id.json:2:64: error[FL091] the number of a broker is expected, in partitions[0].replicas[1]
-          |
-        2 |  "partitions": [{"topic": "a", "partition": 0, "replicas": [1, "x"]}]}
-          |                                                                ^~~
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        0 1
+      says: |
+        the number of a broker is expected, in partitions[0].replicas[1]
     - run: import rows.csv
       exit: 1
-      stderr: |
-        rows.csv:2:6: error[FL091] there is no role 'leadre'; did you mean 'leader'?
-          |
-        2 | a,n1,leadre
-          |      ^~~~~~
-        rows.csv:3:1: error[FL092] the last row has 2 cells, and the header 3
-          |
-        3 | a,n2
-          | ^~~~
+      facts: |
+        printed: error[FL091] error[FL092]
+      mentions: |
+        leadre | 2 3
+      says: |
+        there is no role 'leadre'; did you mean 'leader'?
+        the last row has 2 cells, and the header 3
     - run: import again.csv rows.csv --from csv:tabel
       exit: 2
       stderr: |
@@ -177,12 +163,10 @@
         try 'faultline import --help'
     - run: import --from kafka again.csv
       exit: 1
-      stderr: |
-        again.csv:1:1: error[FL090] this is not an export of the kind 'kafka'
-          |
-        1 | group,replicas
-          | ^
-          = fix: 'faultline import' lists the kinds, 'faultline import --how KIND' what to run
+      facts: |
+        printed: error[FL090]
+      mentions: |
+        kafka
     - run: import again.csv -o again.csv
       exit: 3
       stderr: |
@@ -192,11 +176,10 @@
     # a key of YAML has at most 1,024 characters
     - run: import long-name.csv
       exit: 1
-      stderr: |
-        long-name.csv:2:7: error[FL091] a name or a value of more than 1000 characters
-          |
-        2 | s1,m1,rrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrrr...
-          |       ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        1000
 
 - name: import-empty
   why: exports without machines
@@ -204,81 +187,54 @@
   steps:
     - run: import keyspaces.txt
       exit: 1
-      stderr: |
-        keyspaces.txt: Cassandra, system_schema.keyspaces: no machines
-        keyspaces.txt:1:2: error[FL099] there are no machines in this: also import the output of 'nodetool ring'
-          |
-        1 |  keyspace_name | replication
-          |  ^
-          = fix: 'faultline import --how cassandra' shows what to run
+      facts: |
+        printed: error[FL099]
     - run: import keyspaces.txt ring.txt
       exit: 0
-      stdout: |
-        # faultline import keyspaces.txt ring.txt
+      facts: |
+        printed: note
         faultline: 1
         title: Cassandra, from keyspaces.txt and ring.txt
         levels: [dc, rack, node]
-
         topology:
           dc1:
             r1: [10.2.0.1]
             r2: [10.2.0.2]
-
-        services:                             # no default requirement: no level has three domains
+        services:
           carts:
             system: cassandra
             shards:
               "-3074457345618258603": [10.2.0.2, 10.2.0.1]
               "3074457345618258602": [10.2.0.1, 10.2.0.2]
-      stderr: |
-        keyspaces.txt: Cassandra, system_schema.keyspaces: no machines
-        ring.txt: Cassandra, nodetool ring: 2 shards, 2 machines
-        note: clients choose the consistency level: LOCAL_QUORUM is assumed; 'read_consistency' and 'write_consistency' set others (ring.txt:2)
+      mentions: |
+        2 2 | read_consistency write_consistency 2
     - run: import pools.json
       exit: 1
-      stderr: |
-        pools.json: Ceph, ceph osd dump: no machines
-        pools.json:1:1: error[FL099] there are no machines in this: also import the output of 'ceph osd tree -f json'
-          |
-        1 | {
-          | ^
-          = fix: 'faultline import --how ceph' shows what to run
+      facts: |
+        printed: error[FL099]
     - run: import items.json
       exit: 1
-      stderr: |
-        items.json: Kubernetes, kubectl get: no machines
-        items.json:1:1: error[FL099] there are no machines in this
-          |
-        1 | {"apiVersion":"v1","kind":"List","items":[],"metadata":{"resourceVersion":""}}
-          | ^
-          = fix: 'faultline import --how kubernetes' shows what to run
+      facts: |
+        printed: error[FL099]
     - run: import headings.txt
       exit: 1
-      stderr: |
+      facts: |
+        printed: error[FL099]
+      says: |
         headings.txt: Consul, operator raft list-peers: no machines
-        headings.txt:1:1: error[FL099] there are no machines in this: no row could be read
-          |
-        1 | Node  ID  Address  State  Voter  RaftProtocol
-          | ^
-          = fix: 'faultline import --how consul' shows what to run
+        there are no machines in this: no row could be read
     - run: import --from cassandra:tokens noise.txt
       exit: 1
-      stderr: |
+      facts: |
+        printed: error[FL099]
+      says: |
         noise.txt: Cassandra, nodetool ring: no machines
-        noise.txt:1:1: error[FL099] there are no machines in this: no row could be read
-          |
-        1 | nothing like that
-          | ^
-          = fix: 'faultline import --how cassandra' shows what to run
     - run: import --topology sites.json
       exit: 1
-      stderr: |
+      facts: |
+        printed: error[FL099]
+      says: |
         sites.json: NetBox, /api/dcim/sites/: no machines
-        sites.json:1:1: error[FL099] there are no machines in this: also import the output of '/api/dcim/devices/'
-          |
-        1 | {
-          | ^
-          = fix: 'faultline import --how netbox' shows what to run
 
 - name: import-refused
   fixture: import-refused
@@ -286,152 +242,115 @@
     # what is known, and is no placement, or is for people alone
     - run: import osds.txt
       exit: 1
-      stderr: |
-        osds.txt:1:1: error[FL091] this is text for people: run 'ceph osd tree -f json'
-          |
-        1 | ID  CLASS  WEIGHT   TYPE NAME       STATUS  REWEIGHT  PRI-AFF
-          | ^
-          = why: Ceph's tree of OSDs is only enough for a draft:
-                 faultline: 1
-                 levels: [node]
-                 topology: [ceph1]
-                 services:
-                   pool: {system: ceph, replication_factor: 3, replicas: [ceph1]}
-          = fix: 'faultline import --how ceph' shows what to run
-          = or: save the draft as cluster.yaml, correct the number of copies, and run: faultline check cluster.yaml
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        1 | ceph1 | 3 ceph1
+      says: |
+        this is text for people: run 'ceph osd tree -f json'
+        Ceph's tree of OSDs is only enough for a draft:
+        pool: {system: ceph, replication_factor: 3, replicas: [ceph1]}
+        save the draft as cluster.yaml, correct the number of copies, and run: faultline check cluster.yaml
     - run: import nodes.txt
       exit: 1
-      stderr: |
-        nodes.txt:1:1: error[FL091] this table has no zones: run 'kubectl get nodes -o json'
-          |
-        1 | NAME   STATUS   ROLES           AGE   VERSION
-          | ^
-          = fix: 'faultline import --how kubernetes' shows what to run
+      facts: |
+        printed: error[FL091]
     - run: import nodes.yaml
       exit: 1
-      stderr: |
-        nodes.yaml:1:1: error[FL090] this is not in a supported export format
-          |
-        1 | apiVersion: v1
-          | ^
-          = fix: 'faultline import' lists the kinds, 'faultline import --how KIND' what to run
+      facts: |
+        printed: error[FL090]
     - run: import broken.yaml
       exit: 1
-      stderr: |
-        broken.yaml:5:5: error[FL091] did not find expected ',' or '}'
-          |
-        5 | kind: List
-          |     ^
+      facts: |
+        printed: error[FL091]
+      says: |
+        did not find expected ',' or '}'
     - run: import health.json
       exit: 1
-      stderr: |
-        health.json:1:1: error[FL091] this output does not list the nodes of each shard: run curl -s 'http://HOST:9200/_cat/shards?format=json'
-          |
-        1 | {"cluster_name":"logs","status":"yellow","timed_out":false,"number_of_nodes":3,"active_primary_shards":6,"active...
-          | ^
-          = fix: 'faultline import --how elasticsearch' shows what to run
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        9200
     - run: import drives.txt
       exit: 1
-      stderr: |
-        drives.txt:1:1: error[FL091] this is text for people: run 'mc admin info --json ALIAS'
-          |
-        1 | ●  store1.example.net:9000
-          | ^
-          = fix: 'faultline import --how minio' shows what to run
+      facts: |
+        printed: error[FL091]
     - run: import broker.json
       exit: 1
-      stderr: |
-        broker.json:1:1: error[FL091] this is one broker without its number: 'kafka-broker-api-versions.sh --bootstrap-server HOST:9092' lists all of them
-          |
-        1 | {"listener_security_protocol_map":{"PLAINTEXT":"PLAINTEXT"},"endpoints":["PLAINTEXT://b1:9092"],"rack":"r1","jmx...
-          | ^
-          = fix: 'faultline import --how kafka' shows what to run
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        9092
+      says: |
+        this is one broker without its number: 'kafka-broker-api-versions.sh --bootstrap-server HOST:9092' lists all of them
     - run: import cluster.txt
       exit: 1
-      stderr: |
-        cluster.txt:1:1: error[FL091] this doesn't have the replicas and the state of all nodes: 'redis-cli -h HOST CLUSTER NODES' prints them
-          |
-        1 | cluster_state:ok
-          | ^
-          = fix: 'faultline import --how redis' shows what to run
+      facts: |
+        printed: error[FL091]
     - run: import panels.json
       exit: 1
-      stderr: |
-        panels.json:1:1: error[FL091] these are panels without their feeds: /api/dcim/power-feeds/ says which racks hang on which
-          |
-        1 | {"count":1,"next":null,"results":[{"id":7,"name":"Main","site":{"id":5,"name":"Turku"},"location":null,"powerfee...
-          | ^
-          = fix: 'faultline import --how netbox' shows what to run
+      facts: |
+        printed: error[FL091]
+      says: |
+        these are panels without their feeds: /api/dcim/power-feeds/ says which racks hang on which
     - run: check replica.txt
       exit: 1
-      stdout: |
-        replica.txt:1:1: error[FL091] write a placement file for these servers, with 'system: primary-standby' or 'mysql-semisync': only groups can be imported
-          |
-        1 | *************************** 1. row ***************************
-          | ^
-          = fix: 'faultline import --how mysql' shows what to run
-
-          more:  faultline explain FL091
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL091]
+        files: file=replica.txt
+          diagnostics: code=FL091 severity=error file=replica.txt line=1 column=1
+      mentions: |
+        mysql-semisync
+      says: |
+        write a placement file for these servers, with 'system: primary-standby' or 'mysql-semisync': only groups can be imported
     - run: check stream.txt
       exit: 1
-      stdout: |
-        stream.txt:1:1: error[FL091] this is text for people: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server
-          |
-        1 | Information for Stream ORDERS created 2024-05-14 10:12:13
-          | ^
-          = fix: 'faultline import --how nats' shows what to run
-
-          more:  faultline explain FL091
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL091]
+        files: file=stream.txt
+          diagnostics: code=FL091 severity=error file=stream.txt line=1 column=1
+      mentions: |
+        8222
+      says: |
+        this is text for people: run curl -s 'http://HOST:8222/jsz?accounts=true&streams=true&config=true' for each server
     # the tool that printed a text, and what to run instead
     - run: import erlang.txt
       exit: 1
-      stderr: |
-        erlang.txt:3:8: error[FL090] these are the Erlang terms of old versions: run curl -s -u USER:PASSWORD http://HOST:15672/api/queues, and /api/nodes
-          |
-        3 | [{nodes,[{disc,['rabbit@mq-a','rabbit@mq-b']}]},
-          |        ^
-          = fix: 'faultline import --how rabbitmq' shows what to run
+      facts: |
+        printed: error[FL090]
+      mentions: |
+        15672
+      says: |
+        these are the Erlang terms of old versions: run curl -s -u USER:PASSWORD http://HOST:15672/api/queues, and /api/nodes
     - run: check erlang.txt
       exit: 1
-      stdout: |
-        erlang.txt:3:8: error[FL090] these are the Erlang terms of old versions: run curl -s -u USER:PASSWORD http://HOST:15672/api/queues, and /api/nodes
-          |
-        3 | [{nodes,[{disc,['rabbit@mq-a','rabbit@mq-b']}]},
-          |        ^
-          = fix: 'faultline import --how rabbitmq' shows what to run
-
-          more:  faultline explain FL090
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL090]
+        files: file=erlang.txt
+          diagnostics: code=FL090 severity=error file=erlang.txt line=3 column=8
+      mentions: |
+        15672
     - run: import rpk.txt
       exit: 1
-      stderr: |
-        rpk.txt:7:1: error[FL091] this is a table of rpk or confluent, which is not read: 'kafka-topics.sh --bootstrap-server HOST:9092 --describe' prints the same
-          |
-        7 | PARTITIONS
-          | ^
-          = fix: 'faultline import --how kafka' shows what to run
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        9092
+      says: |
+        this is a table of rpk or confluent, which is not read: 'kafka-topics.sh --bootstrap-server HOST:9092 --describe' prints the same
     - run: import tool.txt
       exit: 1
-      stderr: |
-        tool.txt:1:1: error[FL090] this output of Cassandra is in none of the known formats
-          |
-        1 | ana@bastion:~$ nodetool gossipinfo
-          | ^
-          = fix: 'faultline import --how cassandra' shows what to run
+      facts: |
+        printed: error[FL090]
+      says: |
+        this output of Cassandra is in none of the known formats
     - run: check tool.txt
       exit: 1
-      stdout: |
-        tool.txt:1:1: error[FL090] this output of Cassandra is in none of the known formats
-          |
-        1 | ana@bastion:~$ nodetool gossipinfo
-          | ^
-          = fix: 'faultline import --how cassandra' shows what to run
-
-          more:  faultline explain FL090
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL090]
+        files: file=tool.txt
+          diagnostics: code=FL090 severity=error file=tool.txt line=1 column=1

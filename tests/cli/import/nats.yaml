@@ -4,101 +4,78 @@
   steps:
     - run: import quay-1.json quay-2.json quay-3.json
       exit: 0
-      stdout: |
-        # faultline import quay-1.json quay-2.json quay-3.json
+      facts: |
+        printed: note*3
         faultline: 1
         title: NATS JetStream, from quay-1.json, quay-2.json and quay-3.json
         levels: [server]
-
         topology: [quay-1, quay-2, quay-3, quay-4]
-
         services:
           streams:
             system: nats-jetstream
-            survive: {writes: [server], reads: [server], data: [server], min_replicas: 2} # default requirement
+            survive: {writes: [server], reads: [server], data: [server], min_replicas: 2}
             shards:
               TOLL:cargo: [quay-1, quay-3, quay-4]
               cargo: [quay-1, quay-2, quay-3]
               notes: [quay-1]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop streams/cargo quay-3
             - kill quay-4
-      stderr: |
-        quay-1.json: NATS JetStream, /jsz: 3 machines
-        quay-2.json: NATS JetStream, /jsz: 1 more machine
-        quay-3.json: NATS JetStream, /jsz: no more machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: quay-4 was down when the export was made; scenario 'as-found' starts with it down (quay-1.json:77)
-        note: 1 of 7 replicas were up but not in sync, and are stopped in scenario 'as-found'
+      mentions: |
+        quay-1.json 3 | quay-2.json 1 | quay-3.json | quay-4 as-found quay-1.json 77 | 1 7 as-found
     - run: import quay-3.json quay-1.json
       exit: 0
-      stdout: |
-        # faultline import quay-3.json quay-1.json
+      facts: |
+        printed: note*3 warning
         faultline: 1
         title: NATS JetStream, from quay-3.json and quay-1.json
         levels: [server]
-
         topology: [quay-1, quay-2, quay-3, quay-4]
-
         services:
           streams:
             system: nats-jetstream
-            survive: {writes: [server], reads: [server], data: [server], min_replicas: 2} # default requirement
+            survive: {writes: [server], reads: [server], data: [server], min_replicas: 2}
             shards:
               TOLL:cargo: [quay-1, quay-3, quay-4]
               cargo: [quay-1, quay-2, quay-3]
               notes: [quay-1]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop streams/cargo quay-3
             - kill quay-4
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           nats-servers:
-            text: a server lists only the streams that it has, and some weren't asked
             reading: more
             run: curl -sS 'http://HOST:8222/jsz?accounts=true&streams=true&config=true&limit=1000000', for each server
-      stderr: |
-        quay-3.json: NATS JetStream, /jsz: 3 machines
-        quay-1.json: NATS JetStream, /jsz: 1 more machine
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: quay-4 was down when the export was made; scenario 'as-found' starts with it down (quay-3.json:63)
-        note: 1 of 7 replicas were up but not in sync, and are stopped in scenario 'as-found'
+      mentions: |
+        quay-3.json 3 | quay-1.json 1 | quay-4 as-found quay-3.json 63 | 1 7 as-found | quay-1.json 1
+      says: |
         warning: a server lists only the streams that it has: also import /jsz of the others (quay-1.json:1)
+        text: a server lists only the streams that it has, and some weren't asked
     - run: import quay-2.json
       exit: 0
-      stdout: |
-        # faultline import quay-2.json
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: NATS JetStream, from quay-2.json
         levels: [server]
-
         topology: [quay-1, quay-2, quay-3, quay-4]
-
         services:
           streams:
             system: nats-jetstream
-            survive: {writes: [server], reads: [server], data: [server]} # default requirement
+            survive: {writes: [server], reads: [server], data: [server]}
             shards:
               cargo: [quay-1, quay-2, quay-3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill quay-4
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           nats-servers:
-            text: a server lists only the streams that it has, and some weren't asked
             reading: more
             run: curl -sS 'http://HOST:8222/jsz?accounts=true&streams=true&config=true&limit=1000000', for each server
-      stderr: |
-        quay-2.json: NATS JetStream, /jsz: 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: quay-4 was down when the export was made; scenario 'as-found' starts with it down (quay-2.json:25)
-        warning: a server lists only the streams that it has: also import /jsz of the others (quay-2.json:1)
+      mentions: |
+        quay-2.json 3 | quay-4 as-found quay-2.json 25 | quay-2.json 1
     - run: import --how nats
       exit: 0
       stdout: |
@@ -120,27 +97,21 @@
   fixture: import-real-nats-up
   run: import jsz-n1.json
   exit: 0
-  stdout: |
-    # faultline import jsz-n1.json
+  facts: |
+    printed: note warning
     faultline: 1
     title: NATS JetStream, from jsz-n1.json
     levels: [server]
-
     topology: [n1, n2, n3]
-
     services:
       streams:
         system: nats-jetstream
-        survive: {writes: [server], reads: [server], data: [server]} # default requirement
+        survive: {writes: [server], reads: [server], data: [server]}
         shards:
           S: [n1, n2, n3]
-
-    doubts:                               # what the exports leave unknown; remove what you have resolved
+    doubts:
       nats-servers:
-        text: a server lists only the streams that it has, and some weren't asked
         reading: more
         run: curl -sS 'http://HOST:8222/jsz?accounts=true&streams=true&config=true&limit=1000000', for each server
-  stderr: |
-    jsz-n1.json: NATS JetStream, /jsz: 2 machines
-    note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-    warning: a server lists only the streams that it has: also import /jsz of the others (jsz-n1.json:1)
+  mentions: |
+    jsz-n1.json 2 | jsz-n1.json 1

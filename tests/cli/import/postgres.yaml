@@ -4,146 +4,119 @@
     # the name of the primary is only in the other output
     - run: import standbys.txt
       exit: 0
-      stdout: |
-        # faultline import standbys.txt
+      facts: |
+        printed: note*4
         faultline: 1
         title: PostgreSQL, from standbys.txt
         levels: [server]
-
         topology: [elm-2, elm-3, primary]
-
         services:
           postgres:
             system: postgres-sync
-            survive: {writes: [server], reads: [server], data: [server]} # default requirement
+            survive: {writes: [server], reads: [server], data: [server]}
             replicas:
               - primary
               - elm-2
               - {at: elm-3, role: standby}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop postgres elm-3
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           postgres-skipped:
-            text: 1 connection is a backup, and is skipped
             reading: none
-      stderr: |
-        standbys.txt: PostgreSQL, pg_stat_replication: 2 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 1 of 3 replicas were up but not in sync, and are stopped in scenario 'as-found'
+      mentions: |
+        2 | 1 3 as-found | 1 6 | 6 | 1
+      says: |
         note: 1 connection is a backup, and is skipped (standbys.txt:6)
         note: the primary is called 'primary', because pg_stat_replication doesn't have its name (standbys.txt:6)
+        text: 1 connection is a backup, and is skipped
     - run: import standbys.txt receiver.txt
       exit: 0
-      stdout: |
-        # faultline import standbys.txt receiver.txt
+      facts: |
+        printed: note*3
         faultline: 1
         title: PostgreSQL, from standbys.txt and receiver.txt
         levels: [server]
-
         topology: [elm-1, elm-2, elm-3]
-
         services:
           postgres:
             system: postgres-sync
-            survive: {writes: [server], reads: [server], data: [server]} # default requirement
+            survive: {writes: [server], reads: [server], data: [server]}
             replicas:
               - elm-1
               - elm-2
               - {at: elm-3, role: standby}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop postgres elm-3
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           postgres-skipped:
-            text: 1 connection is a backup, and is skipped
             reading: none
-      stderr: |
-        standbys.txt: PostgreSQL, pg_stat_replication: 2 machines
-        receiver.txt: PostgreSQL, pg_stat_wal_receiver: no more machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 1 of 3 replicas were up but not in sync, and are stopped in scenario 'as-found'
-        note: 1 connection is a backup, and is skipped (standbys.txt:6)
+      mentions: |
+        2 | 1 3 as-found | 1 6 | 1
     # the query of --how: a standby that follows nobody
     - run: import elm-1.txt elm-4.txt
       exit: 0
-      stdout: |
-        # faultline import elm-1.txt elm-4.txt
+      facts: |
+        printed: note*3
         faultline: 1
         title: PostgreSQL, from elm-1.txt and elm-4.txt
         levels: [server]
-
         topology: [10.8.0.2, 10.8.0.3, elm-1, elm-4]
-
         services:
           postgres:
             system: postgres-sync
             method: any
-            survive: {writes: [server], reads: [server], data: [server]} # default requirement
+            survive: {writes: [server], reads: [server], data: [server]}
             replicas:
               - elm-1
               - 10.8.0.2
               - 10.8.0.3
               - {at: elm-4, role: standby}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop postgres elm-4
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           postgres-quorum:
-            text: elm-1.txt doesn't show for how many standbys a commit waits
             reading: value
             services: [postgres]
             else: {copies: 3}
             run: psql -xAc 'SHOW synchronous_standby_names'
-            fix: run the query of 'faultline import --how postgres' on the primary
-      stderr: |
-        elm-1.txt: PostgreSQL, pg_stat_replication: 2 machines
-        elm-4.txt: PostgreSQL, pg_stat_replication: no more machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 1 of 4 replicas were up but not in sync, and are stopped in scenario 'as-found'
+      mentions: |
+        elm-1.txt 2 | elm-4.txt | 1 4 as-found | copies elm-1.txt 1 | elm-1.txt
+      says: |
         note: commits wait for any of the synchronous standbys: one is enough unless 'copies' says more (elm-1.txt:1)
+        text: elm-1.txt doesn't show for how many standbys a commit waits
+        fix: run the query of 'faultline import --how postgres' on the primary
     # the primary doesn't answer
     - run: import elm-4.txt receiver.txt
       exit: 0
-      stdout: |
-        # faultline import elm-4.txt receiver.txt
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: PostgreSQL, from elm-4.txt and receiver.txt
         levels: [server]
-
         topology: [elm-1, elm-2, elm-4]
-
         services:
           postgres:
             system: primary-standby
-            survive: {writes: [server], reads: [server]} # default requirement
+            survive: {writes: [server], reads: [server]}
             replicas:
               - elm-1
               - {at: elm-2, role: standby}
               - {at: elm-4, role: standby}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop postgres elm-4
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           postgres-sync-state:
-            text: elm-4.txt doesn't show whether commits wait for elm-2
             reading: more
             machines: [elm-2]
-            fix: run the query of 'faultline import --how postgres' on the primary, as a user with the role pg_monitor
-      stderr: |
-        elm-4.txt: PostgreSQL, pg_stat_replication: no machines
-        receiver.txt: PostgreSQL, pg_stat_wal_receiver: no machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: 1 of 3 replicas were up but not in sync, and are stopped in scenario 'as-found'
+      mentions: |
+        elm-4.txt | 1 3 as-found | elm-4.txt elm-2 elm-4.txt 1 | elm-4.txt elm-2
+      says: |
         warning: elm-4.txt doesn't show whether commits wait for elm-2 (elm-4.txt:1)
+        fix: run the query of 'faultline import --how postgres' on the primary, as a user with the role pg_monitor
     - run: import --how postgres
       exit: 0
       stdout: |

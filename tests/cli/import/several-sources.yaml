@@ -4,12 +4,11 @@
     # shards name pods, pods name their nodes, and nodes their zones
     - run: import shards.txt --topology kube.json
       exit: 0
-      stdout: |
-        # faultline import shards.txt --topology kube.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: Elasticsearch and Kubernetes, from shards.txt and kube.json
         levels: [region, az, host, member]
-
         topology:
           nordic:
             nordic-a:
@@ -20,32 +19,28 @@
               pool-c-1.fleet.internal: [tracks-data-2]
             unknown:
               pool-d-1:
-
         services:
           shards:
             system: elasticsearch
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             shards:
               trips-0: [tracks-data-0, tracks-data-1]
               trips-1: [tracks-data-2, tracks-data-0]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 1 pod has no workload that keeps data, and is skipped
             reading: none
-      stderr: |
-        shards.txt: Elasticsearch, _cat/shards: 2 shards, 3 machines
-        kube.json: Kubernetes, kubectl get: 4 more machines
-        note: pool-d-1 is in 'unknown': not all of the location is known; --topology FILE adds it
+      mentions: |
+        2 3 | 4 | pool-d-1 unknown | 1 38 | unknown | 1
+      says: |
         note: 1 pod has no workload that keeps data, and is skipped (kube.json:38)
+        text: 1 pod has no workload that keeps data, and is skipped
     - run: import kube.json shards.txt
       exit: 0
-      stdout: |
-        # faultline import kube.json shards.txt
+      facts: |
+        printed: note*3
         faultline: 1
         title: Kubernetes and Elasticsearch, from kube.json and shards.txt
         levels: [region, az, host, member]
-
         topology:
           nordic:
             nordic-a:
@@ -56,67 +51,57 @@
               pool-c-1.fleet.internal: [tracks-data-2]
             unknown:
               pool-d-1:
-
         services:
-          feed-pool.events:                   # has many shards: 'faultline import --how kafka' shows how to import them
+          feed-pool.events:
             system: load-balancer
             rebuild: 1
             ack: insync
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             replicas: [pool-a-1.fleet.internal, pool-c-1.fleet.internal]
-          feed-pool.test:                     # not known from its image: set the system
+          feed-pool.test:
             system: load-balancer
             replicas: [pool-b-1.fleet.internal]
           shards:
             system: elasticsearch
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             shards:
               trips-0: [tracks-data-0, tracks-data-1]
               trips-1: [tracks-data-2, tracks-data-0]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 1 pod has no workload that keeps data, and is skipped
             reading: none
           kubernetes-feed-pool.events:
-            text: pods don't show how feed-pool.events replicates its data
             reading: more
             machines: [pool-a-1.fleet.internal, pool-c-1.fleet.internal]
-            fix: "add its own exports: see 'faultline import --how kafka'"
           kubernetes-feed-pool.test:
-            text: feed-pool.test has no data, and is down while its only pod restarts
             reading: more
             machines: [pool-b-1.fleet.internal]
             spare: 1
             movable: true
             restarts: feed-pool.test
           kubernetes-no-budgets:
-            text: the exports have no disruption budgets
             reading: none
             run: kubectl get poddisruptionbudgets -A -o json
           exports-skipped:
-            text: "1 workload is skipped: another export has the shards of its pods"
             reading: none
           kubernetes-no-volumes:
             assumes: pods that keep no data, because they have no volumes
             reading: none
             services: [feed-pool.test]
-            fix: "if they keep some, add volumes: a restarted pod is empty"
-      stderr: |
-        kube.json: Kubernetes, kubectl get: 3 shards, 4 machines
-        shards.txt: Elasticsearch, _cat/shards: 2 shards, 3 machines
-        note: pool-d-1 is in 'unknown': not all of the location is known; --topology FILE adds it
-        note: 1 pod has no workload that keeps data, and is skipped (kube.json:38)
+      mentions: |
+        3 4 | 2 3 | pool-d-1 unknown | 1 38 | 1 18 | unknown | 1 | 1
+      says: |
         note: 1 workload is skipped: another export has the shards of its pods (kube.json:18)
+        text: "1 workload is skipped: another export has the shards of its pods"
+        fix: "if they keep some, add volumes: a restarted pod is empty"
     # the pods of an operator, by the names that brokers advertise; another namespace has such a pod, too
     - run: import topics.txt brokers.txt --topology kube.json
       exit: 0
-      stdout: |
-        # faultline import topics.txt brokers.txt --topology kube.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: Kafka and Kubernetes, from topics.txt, brokers.txt and kube.json
         levels: [region, az, host, broker]
-
         topology:
           nordic:
             nordic-a:
@@ -127,34 +112,26 @@
               pool-c-1.fleet.internal: [broker-1]
             unknown:
               pool-d-1:
-
         services:
-          kafka-min1:                         # topics with min.insync.replicas=1
+          kafka-min1:
             system: kafka
             min_insync: 1
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             shards:
               rides-0: [broker-0, broker-1]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 1 pod has no workload that keeps data, and is skipped
             reading: none
-      stderr: |
-        topics.txt: Kafka, kafka-topics --describe: 1 shard, 2 machines
-        brokers.txt: Kafka, kafka-broker-api-versions: no more machines
-        kube.json: Kubernetes, kubectl get: 4 more machines
-        note: pool-d-1 is in 'unknown': not all of the location is known; --topology FILE adds it
-        note: 1 pod has no workload that keeps data, and is skipped (kube.json:38)
+      mentions: |
+        1 2 | 4 | pool-d-1 unknown | 1 38 | 1 | unknown | 1
     # nodes in two lists, by a name, an address and an ID
     - run: import kube.json cages.csv
       exit: 0
-      stdout: |
-        # faultline import kube.json cages.csv
+      facts: |
+        printed: note
         faultline: 1
         title: Kubernetes and CSV, from kube.json and cages.csv
         levels: [region, dc, az, rack, node]
-
         topology:
           nordic:
             turku:
@@ -164,64 +141,51 @@
                 r2: [pool-b-1.fleet.internal]
               nordic-c:
                 r3: [pool-c-1.fleet.internal, pool-d-1]
-
         services:
-          feed-pool.events:                   # has many shards: 'faultline import --how kafka' shows how to import them
+          feed-pool.events:
             system: load-balancer
             rebuild: 1
             ack: insync
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             replicas: [pool-a-1.fleet.internal, pool-c-1.fleet.internal]
-          feed-pool.test:                     # not known from its image: set the system
+          feed-pool.test:
             system: load-balancer
             replicas: [pool-b-1.fleet.internal]
-          tracks-data.search:                 # not known from its image: set the system
+          tracks-data.search:
             system: load-balancer
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             replicas: [pool-a-1.fleet.internal, pool-b-1.fleet.internal, pool-c-1.fleet.internal]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 1 pod has no workload that keeps data, and is skipped
             reading: none
           kubernetes-tracks-data.search:
-            text: pods don't show how tracks-data.search replicates its data
             reading: more
             machines: [pool-a-1.fleet.internal, pool-b-1.fleet.internal, pool-c-1.fleet.internal]
-            fix: add its disruption budget to the exports, or import the pods into a file and set the system of the service
           kubernetes-feed-pool.events:
-            text: pods don't show how feed-pool.events replicates its data
             reading: more
             machines: [pool-a-1.fleet.internal, pool-c-1.fleet.internal]
-            fix: "add its own exports: see 'faultline import --how kafka'"
           kubernetes-feed-pool.test:
-            text: feed-pool.test has no data, and is down while its only pod restarts
             reading: more
             machines: [pool-b-1.fleet.internal]
             spare: 1
             movable: true
             restarts: feed-pool.test
           kubernetes-no-budgets:
-            text: the exports have no disruption budgets
             reading: none
             run: kubectl get poddisruptionbudgets -A -o json
           kubernetes-no-volumes:
             assumes: pods that keep no data, because they have no volumes
             reading: none
             services: [feed-pool.test, tracks-data.search]
-            fix: "if they keep some, add volumes: a restarted pod is empty"
-      stderr: |
-        kube.json: Kubernetes, kubectl get: 3 shards, 4 machines
-        cages.csv: CSV, a table: 3 more machines
-        note: 1 pod has no workload that keeps data, and is skipped (kube.json:38)
+      mentions: |
+        3 4 | 3 | 1 38 | 1
     - run: import shards.txt --topology cages.csv --topology kube.json
       exit: 0
-      stdout: |
-        # faultline import shards.txt --topology cages.csv --topology kube.json
+      facts: |
+        printed: note
         faultline: 1
         title: Elasticsearch and CSV and Kubernetes, from shards.txt, cages.csv and kube.json
         levels: [region, dc, az, rack, host, member]
-
         topology:
           nordic:
             turku:
@@ -235,33 +199,26 @@
                 r3:
                   pool-c-1.fleet.internal: [tracks-data-2]
                   pool-d-1:
-
         services:
           shards:
             system: elasticsearch
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             shards:
               trips-0: [tracks-data-0, tracks-data-1]
               trips-1: [tracks-data-2, tracks-data-0]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 1 pod has no workload that keeps data, and is skipped
             reading: none
-      stderr: |
-        shards.txt: Elasticsearch, _cat/shards: 2 shards, 3 machines
-        cages.csv: CSV, a table: 4 more machines
-        kube.json: Kubernetes, kubectl get: 3 more machines
-        note: 1 pod has no workload that keeps data, and is skipped (kube.json:38)
+      mentions: |
+        2 3 | 4 | 3 | 1 38 | 1
     # hosts as Rook writes them, and in short
     - run: import tree.json pgs.json --topology kube.json
       exit: 0
-      stdout: |
-        # faultline import tree.json pgs.json --topology kube.json
+      facts: |
+        printed: note*2
         faultline: 1
         title: Ceph and Kubernetes, from tree.json, pgs.json and kube.json
         levels: [region, az, host, osd]
-
         topology:
           nordic:
             nordic-a:
@@ -272,24 +229,17 @@
               pool-c-1.fleet.internal:
             unknown:
               pool-d-1:
-
         services:
           pool-1:
             system: ceph
-            survive: {writes: [az], reads: [az]} # default requirement
+            survive: {writes: [az], reads: [az]}
             shards:
               "1.0": [osd.0, osd.2]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-skipped:
-            text: 1 pod has no workload that keeps data, and is skipped
             reading: none
-      stderr: |
-        tree.json: Ceph, ceph osd tree: 3 machines
-        pgs.json: Ceph, ceph pg dump: 1 shard, no machines
-        kube.json: Kubernetes, kubectl get: 3 more machines
-        note: pool-d-1 is in 'unknown': not all of the location is known; --topology FILE adds it
-        note: 1 pod has no workload that keeps data, and is skipped (kube.json:38)
+      mentions: |
+        3 | 1 | 3 | pool-d-1 unknown | 1 38 | unknown | 1
 
 - name: import-nested-names
   fixture: import-nested-names
@@ -297,57 +247,48 @@
     # a host and its only member
     - run: import conf.json
       exit: 0
-      stdout: |
-        # faultline import conf.json
+      facts: |
+        printed: note warning
         faultline: 1
         title: MongoDB, from conf.json
         levels: [host, member]
-
         topology:
           m1.lake.example: [m1.lake.example:27017]
           m2.lake.example: [m2.lake.example:27017, m2.lake.example:27018]
-
         services:
           trips:
             system: mongodb
-            survive: {writes: [member], reads: [member], data: [member]} # default requirement
+            survive: {writes: [member], reads: [member], data: [member]}
             replicas: [m1.lake.example:27017, m2.lake.example:27017, m2.lake.example:27018]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           mongodb-states:
-            text: no output shows which MongoDB machines are down
             reading: state
             machines: [m1.lake.example:27017, m2.lake.example:27017, m2.lake.example:27018]
             run: rs.status()
-      stderr: |
-        conf.json: MongoDB, rs.conf(): 1 shard, 3 machines
-        note: no export has locations, so all hosts are side by side, and results don't cover zones or racks; add them with --topology FILE
-        warning: machines of MongoDB that were down can count as up; this shows their states: rs.status() (conf.json:1)
+      mentions: |
+        1 3 | 1
     # a datacenter that is a region of a cloud
     - run: import status.txt
       exit: 0
-      stdout: |
-        # faultline import status.txt
+      facts: |
+        printed: note
         faultline: 1
         title: Cassandra, from status.txt
         levels: [dc, az, node]
-
         topology:
           us-west-2:
             us-west-2a: [10.9.0.1]
             us-west-2b: [10.9.0.2]
-      stderr: |
-        status.txt: Cassandra, nodetool status: 2 machines
-        note: racks have the names of cloud zones, and are imported as zones; '--level rack=rack' keeps racks
+      mentions: |
+        2
     # a zone has the name of its region, and a machine that of its rack
     - run: import machines.csv
       exit: 0
-      stdout: |
-        # faultline import machines.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from machines.csv
         levels: [region, az, rack, node]
-
         topology:
           turku:
             turku-2:
@@ -360,9 +301,8 @@
           unknown:
             unknown-az:
               unknown-rack: [n4]
-      stderr: |
-        machines.csv: CSV, a table: 4 machines
-        note: n4 is in 'unknown': not all of the location is known; --topology FILE adds it
+      mentions: |
+        4 | n4 unknown
 
 - name: import-one-file
   fixture: import-one-file
@@ -370,92 +310,78 @@
     # the outputs of several commands in one file: the variables of Galera aren't members
     - run: import galera.txt
       exit: 0
-      stdout: |
-        # faultline import galera.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: Galera, from galera.txt
         levels: [node]
-
         topology: [g1, g2, g3]
-
         services:
           galera:
             system: galera
-            survive: {writes: [node], reads: [node], data: [node]} # default requirement
+            survive: {writes: [node], reads: [node], data: [node]}
             replicas: [g1, g2, g3]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           galera-failed-members:
-            text: failed members disappear from Galera's member list, so some may be missing
             reading: none
             run: mariadb -e "SHOW VARIABLES LIKE 'wsrep_cluster_address'"
-      stderr: |
+      mentions: |
+        2 6 | 1
+      says: |
         galera.txt: Galera, mysql.wsrep_cluster_members and SHOW STATUS LIKE 'wsrep%': 2 shards, 6 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: a member that fails disappears from these lists while the others have a quorum: check that all are in them (galera.txt:1)
     # the datanodes of a topology aren't dead because the report before it ends with dead ones
     - run: import hdfs.txt
       exit: 0
-      stdout: |
-        # faultline import hdfs.txt
+      facts: |
+        printed: note
         faultline: 1
         title: HDFS, from hdfs.txt
         levels: [rack, datanode]
-
         topology:
           r1: [d1]
           r2: [d2, d3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill d3
-      stderr: |
-        hdfs.txt: HDFS, hdfs dfsadmin: 3 machines
-        note: d3 was down when the export was made; scenario 'as-found' starts with it down (hdfs.txt:11)
+      mentions: |
+        3 | d3 as-found 11
     # a table without states doesn't contradict one that has them
     - run: import tables.csv
       exit: 0
-      stdout: |
-        # faultline import tables.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from tables.csv
         levels: [az, node]
-
         topology:
           z1: [m1]
           z2: [m2]
           z3: [m3]
-
         services:
           groups:
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               carts-0: [m1, m2, m3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill m2
-      stderr: |
-        tables.csv: CSV, a table: 1 shard, 3 machines
-        note: m2 was down when the export was made; scenario 'as-found' starts with it down (tables.csv:3)
+      mentions: |
+        1 3 | m2 as-found 3
 
 - name: import-requirement
   fixture: import-requirement
   steps:
     - run: import members.csv --topology machines.csv
       exit: 0
-      stdout: |
-        # faultline import members.csv --topology machines.csv
+      facts: |
         faultline: 1
         title: CSV, from members.csv and machines.csv
         levels: [region, az, node]
-
         topology:
           eu:
             eu-a: [a1, a2]
             eu-b: [b1]
             eu-c: [c1]
-
         services:
           cache:
             system: kafka
@@ -463,32 +389,28 @@
               scratch: [a2]
           etcd:
             system: etcd
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               config: [a1, a2, b1]
           log:
             system: kafka
-            survive: {writes: [az], reads: [az], min_replicas: 2} # default requirement
+            survive: {writes: [az], reads: [az], min_replicas: 2}
             shards:
               log-0: [a1, b1, c1]
               log-1: [c1]
-      stderr: |
-        members.csv: CSV, a table: 4 shards, 4 machines
-        machines.csv: CSV, a table: no more machines
+      mentions: |
+        4 4
     - run: import members.csv --topology machines.csv --survive region
       exit: 0
-      stdout: |
-        # faultline import members.csv --topology machines.csv --survive region
+      facts: |
         faultline: 1
         title: CSV, from members.csv and machines.csv
         levels: [region, az, node]
-
         topology:
           eu:
             eu-a: [a1, a2]
             eu-b: [b1]
             eu-c: [c1]
-
         services:
           cache:
             system: kafka
@@ -496,32 +418,28 @@
               scratch: [a2]
           etcd:
             system: etcd
-            survive: {writes: [region], reads: [region], data: [region]} # default requirement
+            survive: {writes: [region], reads: [region], data: [region]}
             shards:
               config: [a1, a2, b1]
           log:
             system: kafka
-            survive: {writes: [region], reads: [region], min_replicas: 2} # default requirement
+            survive: {writes: [region], reads: [region], min_replicas: 2}
             shards:
               log-0: [a1, b1, c1]
               log-1: [c1]
-      stderr: |
-        members.csv: CSV, a table: 4 shards, 4 machines
-        machines.csv: CSV, a table: no more machines
+      mentions: |
+        4 4
     - run: import members.csv --topology machines.csv --survive none
       exit: 0
-      stdout: |
-        # faultline import members.csv --topology machines.csv --survive none
+      facts: |
         faultline: 1
         title: CSV, from members.csv and machines.csv
         levels: [region, az, node]
-
         topology:
           eu:
             eu-a: [a1, a2]
             eu-b: [b1]
             eu-c: [c1]
-
         services:
           cache:
             system: kafka
@@ -536,9 +454,8 @@
             shards:
               log-0: [a1, b1, c1]
               log-1: [c1]
-      stderr: |
-        members.csv: CSV, a table: 4 shards, 4 machines
-        machines.csv: CSV, a table: no more machines
+      mentions: |
+        4 4
     - run: import members.csv --topology machines.csv --survive rack
       exit: 2
       stderr: |
@@ -548,58 +465,44 @@
         try 'faultline import --help'
     - run: import two-groups.csv two.csv
       exit: 0
-      stdout: |
-        # faultline import two-groups.csv two.csv
+      facts: |
         faultline: 1
         title: CSV, from two-groups.csv and two.csv
         levels: [az, node]
-
         topology:
           eu-a: [a1]
           eu-b: [b1]
-
-        services:                             # no default requirement: no level has three domains
+        services:
           groups:
             shards:
               g-0: [a1, b1]
-      stderr: |
-        two-groups.csv: CSV, a table: 1 shard, 2 machines
-        two.csv: CSV, a table: no more machines
+      mentions: |
+        1 2
     - run: check input.yaml
       exit: 1
-      stdout: |
-        input.yaml:13:24: error[FL204] 'needy' stops if az a fails
-           |
-        13 |     survive: {writes: [az], min_replicas: 2}
-           |                        ^~
-           = why: it needs single
-                  single runs only on a1
-           = fix: add a replica of single on b1
-           = and: add a replica of single on c1
-
-          If one fails  node                  az
-          log           DOWN, data offline  ✓ DOWN, data offline
-          needy         DOWN, data offline  ✕ DOWN, data offline
-          single        DOWN, data offline    DOWN, data offline
-
-          assumes:  log always has a majority of controllers
-                    for single, the system is raft, which needs a majority, since 'system' is not set
-          more:     faultline suggest input.yaml
-                    --verbose shows how to verify the assumptions
-
-        failed: 1 of 2 requirements is missed
+      facts: |
+        verdict: failed
+        printed: error[FL204]
+        files: file=input.yaml
+          diagnostics: code=FL420 severity=note line=5 column=3 service=log
+          diagnostics: code=FL204 severity=error line=13 column=24 service=needy domains=/a
+            advice: kind=change
+              edits: do=add service=single shard=single to=/b/b1
+              edits: do=add service=single shard=single to=/c/c1
+          services: name=log,needy groups=2 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=0 node=0}}
+          services: name=single groups=1 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=0 node=0}}
+      mentions: |
+        needy | single | single a1 | single b1 | single c1 | log | needy | single
     - run: check wrong.yaml
       exit: 1
-      stdout: |
-        wrong.yaml:7:56: error[FL041] '0' is not a whole number from 1 to 4096
-        wrong.yaml:13:43: error[FL041] '0' is not a whole number from 1 to 4096
-          |
-        7 |     survive: {writes: [az], reads: [az], min_replicas: 0}
-          |                                                        ^
-
-          more:  faultline explain FL041
-
-        failed: 2 errors
+      facts: |
+        verdict: failed
+        printed: error[FL041]*2
+        files: file=wrong.yaml
+          diagnostics: code=FL041 severity=error line=7 column=56
+          diagnostics: code=FL041 severity=error line=13 column=43
+      mentions: |
+        0 1 4096 | 0 1 4096
 
 - name: import-unknown
   why: a zone that is not known is not the only one that is
@@ -607,12 +510,11 @@
   steps:
     - run: import machines.csv
       exit: 0
-      stdout: |
-        # faultline import machines.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from machines.csv
         levels: [region, az, rack, node]
-
         topology:
           fi:
             fi-a:
@@ -626,17 +528,17 @@
           unknown:
             unknown-az:
               unknown-rack: [x1]
-      stderr: |
-        machines.csv: CSV, a table: 5 machines
+      mentions: |
+        5 | f3 s1 x1 unknown
+      says: |
         note: f3, s1, x1 are in 'unknown': not all of the location is known; --topology FILE adds it
     - run: import nodes.json --level rack=example.net/rack
       exit: 0
-      stdout: |
-        # faultline import nodes.json --level rack=example.net/rack
+      facts: |
+        printed: note warning
         faultline: 1
         title: Kubernetes, from nodes.json
         levels: [region, az, rack, node]
-
         topology:
           fi:
             fi-a:
@@ -645,24 +547,22 @@
           se:
             unknown:
               r1: [s1]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           kubernetes-no-state:
-            text: f1, f2 and s1 have no state in nodes.json
             reading: state
             machines: [f1, f2, s1]
-      stderr: |
-        nodes.json: Kubernetes, kubectl get: 3 machines
-        note: s1 is in 'unknown': not all of the location is known; --topology FILE adds it
+      mentions: |
+        3 | s1 unknown | f1 f2 s1 2 | unknown | f1 f2 s1
+      says: |
         warning: f1, f2 and s1 have no state in nodes.json (nodes.json:2)
+        text: f1, f2 and s1 have no state in nodes.json
     - run: import devices.csv
       exit: 0
-      stdout: |
-        # faultline import devices.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from devices.csv
         levels: [dc, location, rack, node]
-
         topology:
           Oulu:
             "Hall 4":
@@ -672,9 +572,8 @@
             unknown:
               A1: [s1]
               A2: [s2]
-      stderr: |
-        devices.csv: CSV, a table: 4 machines
-        note: s1, s2 are in 'unknown': not all of the location is known; --topology FILE adds it
+      mentions: |
+        4 | s1 s2 unknown
 
 - name: import-json-without-a-file
   why: The document then has the placement.

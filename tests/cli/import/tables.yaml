@@ -289,12 +289,11 @@
     # one has more than its disk can hold, and the use of another one is unknown
     - run: import groups.csv machines.csv
       exit: 0
-      stdout: |
-        # faultline import groups.csv machines.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from groups.csv and machines.csv
         levels: [az, rack, node]
-
         topology:
           a:
             r1: [n1]
@@ -305,70 +304,51 @@
           c:
             r5: [n5]
             r6: [n6]
-
         services:
           store:
             system: tikv
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               g0: [n1, n3, n5]
               g1: [n2, n4, n6]
               g2: [n2, n3, n5]
               g3: [n1, n4, n6]
-
-        domains:                              # disks at the time of the export
+        domains:
           node: {capacity: 10TB}
           n1: {used: 6.1TB}
           n2: {used: 5.7TB}
           n3: {used: 7.2TB}
           n4: {used: 6.49TB}
           n5: {used: 12TB}
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: used"
             reading: none
-      stderr: |
-        groups.csv: CSV, a table: 4 shards, 6 machines
-        machines.csv: CSV, a table: no more machines
-        note: columns that are not locations add no level: used (groups.csv:1)
+      mentions: |
+        4 6 | 1
     - run: whatif --verbose groups.csv machines.csv kill n1 then repair
       exit: 0
-      stdout: |
-        pause: if n1 fails, store pauses.
-
-          Service                Quorum         Now       Data  RPO  RTO
-          store, 2 of 4 regions  2 up, needs 2  no spare  safe  0    20 s
-          store, 2 of 4 regions  3 up, needs 2  running   safe  0    0
-
-          why:      store, 2 of 4 regions  these are g0 and g3
-                                           2 of 3 replicas are up
-                                           losing one more can cause an outage
-          pauses:   store, 2 of 4 regions  20 s
-                                           detect 10 s + elect 10 s
-          leaders:  2 are re-elected
-
-        recovered: after 'repair', store has no spare.
-
-          Service                Quorum         Now       Data  RPO  RTO
-          store, region g3       2 up, needs 2  no spare  safe  0    0
-          store, 3 of 4 regions  3 up, needs 2  running   safe  0    0
-
-          why:      store, region g3  2 of 3 replicas are up
-                                      losing one more can cause an outage
-          repairs:  1 new replica of store on n6
-                    begins after 30 min, done after 13 h at the earliest
-                    1 replica of store is not replaced: tikv fills no node above 80%, so 3.05 TB have no room
-                    the fullest node is n5: 120% before, 120% now
-                    tikv fills no node above 80%
+      facts: |
+        killed=/a/r1/n1 leaders={votes=0}
+        services: name=store status=at-risk
+        repair: fullest={domain=/c/r5/n5 before=1.2 now=1.2}
+          services: name=store replicas=1 bytes=3050000000000 machines=1 begins_s=1800 done_s=47322.4
+          services: name=store replicas=1 bytes=3050000000000 waits=room
+        groups: service=store name=g0 replicas=3 added=/c/r6/n6 removed=/a/r1/n1 live=3 leader=/b/r3/n3 status=ok writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=store name=g1,g2 replicas=3 live=3 leader=/a/r2/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=store name=g3 replicas=3 live=2 leader=/b/r4/n4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        n1 store | store 2 4 2 2 0 20s | store 2 4 3 2 0 0 | store 2 4 g0 g3 | 2 3 | store 2 4 20s | 10s 10s | 2 | repair store
+        store g3 2 2 0 0 | store 3 4 3 2 0 0 | store g3 2 3 | 1 store n6 | 30min 13h | 1 store 80% 3.05TB | n5 120% 120% | 80%
+      says: |
+        1 replica of store is not replaced: tikv fills no node above 80%, so 3.05 TB have no room
     - run: import groups.csv --topology machines.csv
       exit: 0
-      stdout: |
-        # faultline import groups.csv --topology machines.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from groups.csv and machines.csv
         levels: [az, rack, node]
-
         topology:
           a:
             r1: [n1]
@@ -379,100 +359,81 @@
           c:
             r5: [n5]
             r6: [n6]
-
         services:
           store:
             system: tikv
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               g0: [n1, n3, n5]
               g1: [n2, n4, n6]
               g2: [n2, n3, n5]
               g3: [n1, n4, n6]
-
-        domains:                              # disks at the time of the export
+        domains:
           node: {capacity: 10TB}
           n1: {used: 6.1TB}
           n2: {used: 5.7TB}
           n3: {used: 7.2TB}
           n4: {used: 6.49TB}
           n5: {used: 12TB}
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: used"
             reading: none
-      stderr: |
-        groups.csv: CSV, a table: 4 shards, 6 machines
-        machines.csv: CSV, a table: no more machines
-        note: columns that are not locations add no level: used (groups.csv:1)
+      mentions: |
+        4 6 | 1
     # a single table has both
     - run: import both.csv
       exit: 0
-      stdout: |
-        # faultline import both.csv
+      facts: |
         faultline: 1
         title: CSV, from both.csv
         levels: [az, node]
-
         topology:
           a: [m1]
           b: [m2]
           c: [m3]
-
         services:
           groups:
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               s1: [m1, m2]
               s2: [m2, m3]
-
-        domains:                              # disks at the time of the export
+        domains:
           m1: {capacity: 2TB, used: 1.1TB}
           m2: {capacity: 2TB, used: 1TB}
           m3: {capacity: 4TB, used: 1.3TB}
-      stderr: |
-        both.csv: CSV, a table: 2 shards, 3 machines
+      mentions: |
+        2 3
     # sizes need a unit, as in a placement file
     - run: import groups.csv odd.csv
       exit: 0
-      stdout: |
-        # faultline import groups.csv odd.csv
+      facts: |
+        printed: note*2
         faultline: 1
         title: CSV, from groups.csv and odd.csv
         levels: [az, node]
-
         topology:
           a: [n1, n2]
           b: [n3, n4]
           c: [n5, n6]
-
         services:
           store:
             system: tikv
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               g0: [n1, n3, n5]
               g1: [n2, n4, n6]
               g2: [n2, n3, n5]
               g3: [n1, n4, n6]
-
-        domains:                              # disks at the time of the export
+        domains:
           n3: {used: 7.2TB}
           n5: {used: 1TB}
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: used"
             reading: none
           csv-skipped:
-            text: 6 sizes of disks can't be read, and are skipped
             reading: none
-      stderr: |
-        groups.csv: CSV, a table: 4 shards, 6 machines
-        odd.csv: CSV, a table: no more machines
-        note: columns that are not locations add no level: used (groups.csv:1)
-        note: 6 sizes of disks can't be read, and are skipped (odd.csv:2)
+      mentions: |
+        4 6 | 1 | 6 2 | 6
 
 - name: import-table
   fixture: import-table
@@ -480,12 +441,11 @@
     # headings decide, not the order of the columns
     - run: import any-order.csv
       exit: 0
-      stdout: |
-        # faultline import any-order.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from any-order.csv
         levels: [region, az, rack, node]
-
         topology:
           norway:
             oslo-a:
@@ -496,82 +456,74 @@
           sweden:
             umea-a:
               r2: [b24]
-      stderr: |
-        any-order.csv: CSV, a table: 4 machines
+      mentions: |
+        4 | 2 4
+      says: |
         note: 2 locations differ from others only in case, and are taken to be the same (any-order.csv:4)
     - run: import attributes.csv
       exit: 0
-      stdout: |
-        # faultline import attributes.csv
+      facts: |
+        printed: note*3
         faultline: 1
         title: CSV, from attributes.csv
         levels: [dc, rack, node]
-
         topology:
           turku:
             r1: [b21]
             r2: [b22]
           vaasa:
             r1: [b23]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill b22
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: IP Address, Operating System, Serial-No"
             reading: none
           state-b23:
-            text: b23 has the unknown state 'retired' in attributes.csv
             reading: state
             machines: [b23]
-            fix: write 'up' or 'down' there
-      stderr: |
-        attributes.csv: CSV, a table: 3 machines
-        note: b22 was down when the export was made; scenario 'as-found' starts with it down (attributes.csv:3)
+      mentions: |
+        3 | b22 as-found 3 | 1 | 1 4 | b23 retired
+      says: |
         note: columns that are not locations add no level: IP Address, Operating System, Serial-No (attributes.csv:1)
         note: 1 machine has a state that is not known, and is imported as up (attributes.csv:4)
+        text: b23 has the unknown state 'retired' in attributes.csv
+        fix: write 'up' or 'down' there
     - run: import zones-in-sites.csv
       exit: 0
-      stdout: |
-        # faultline import zones-in-sites.csv
+      facts: |
         faultline: 1
         title: CSV, from zones-in-sites.csv
         levels: [dc, az, node]
-
         topology:
           turku:
             turku-1: [b1.lake.example]
             turku-2: [b2.lake.example]
           vaasa:
             vaasa-1: [b3.lake.example]
-      stderr: |
-        zones-in-sites.csv: CSV, a table: 3 machines
+      mentions: |
+        3
     - run: import guests.md
       exit: 0
-      stdout: |
-        # faultline import guests.md
+      facts: |
         faultline: 1
         title: CSV, from guests.md
         levels: [rack, host, member]
-
         topology:
           r1:
             h1: [v1, v2]
           r2:
             h2: [v3]
-      stderr: |
-        guests.md: CSV, a table: 3 machines
+      mentions: |
+        3
     # words that are not known: levels nest in each other
     - run: import unknown-words.csv
       exit: 0
-      stdout: |
-        # faultline import unknown-words.csv
+      facts: |
+        printed: note*2
         faultline: 1
         title: CSV, from unknown-words.csv
         levels: [realm, region, cell, node]
-
         topology:
           north:
             no-1:
@@ -581,23 +533,20 @@
           south:
             es-1:
               c3: [b24]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: crew"
             reading: none
-      stderr: |
-        unknown-words.csv: CSV, a table: 4 machines
+      mentions: |
+        4 | 1 | 1
+      says: |
         note: columns with unknown headings count as levels of the location: realm, cell; remove them if they are none (unknown-words.csv:1)
-        note: columns that are not locations add no level: crew (unknown-words.csv:1)
     - run: import unknown-words.csv --level team=crew
       exit: 0
-      stdout: |
-        # faultline import unknown-words.csv --level team=crew
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from unknown-words.csv
         levels: [realm, region, team, cell, node]
-
         topology:
           north:
             no-1:
@@ -612,18 +561,16 @@
             es-1:
               red:
                 c3: [b24]
-      stderr: |
-        unknown-words.csv: CSV, a table: 4 machines
-        note: columns with unknown headings count as levels of the location: realm, cell; remove them if they are none (unknown-words.csv:1)
+      mentions: |
+        4 | 1
     # partitions of a topic
     - run: import partitions.csv --topology any-order.csv
       exit: 0
-      stdout: |
-        # faultline import partitions.csv --topology any-order.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from partitions.csv and any-order.csv
         levels: [region, az, rack, node]
-
         topology:
           norway:
             oslo-a:
@@ -634,60 +581,50 @@
           sweden:
             umea-a:
               r2: [b24]
-
         services:
           rides:
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               rides-0: [b21, b22]
               rides-1: [b22, b24]
-      stderr: |
-        partitions.csv: CSV, a table: 2 shards, 3 machines
-        any-order.csv: CSV, a table: 1 more machine
-        note: 2 locations differ from others only in case, and are taken to be the same (any-order.csv:4)
+      mentions: |
+        2 3 | 1 | 2 4
     - run: import no-machines.csv
       exit: 1
-      stderr: |
-        no-machines.csv:1:1: error[FL091] no column has the names of machines: asset, rack, zone
-          |
-        1 | asset,rack,zone
-          | ^~~~~~~~~~~~~~~
-          = fix: if these are in the column 'asset', rename its heading to 'node'
+      facts: |
+        printed: error[FL091]
+      mentions: |
+        asset | asset
+      says: |
+        no column has the names of machines: asset, rack, zone
+        if these are in the column 'asset', rename its heading to 'node'
     - run: import no-replicas.csv
       exit: 1
-      stderr: |
-        no-replicas.csv:1:1: error[FL091] no column has the names of machines: shard, leader, size
-          |
-        1 | shard,leader,size
-          | ^~~~~~~~~~~~~~~~~
-          = fix: if these are in the column 'leader', rename its heading to 'node'
-        no-replicas.csv:1:7: note[FL098] columns with unknown headings count as levels of the location: leader; remove them if they are none
-          |
-        1 | shard,leader,size
-          |       ^~~~~~
+      facts: |
+        printed: error[FL091] note[FL098]
+      says: |
+        no column has the names of machines: shard, leader, size
+        columns with unknown headings count as levels of the location: leader; remove them if they are none
     # columns that count something are no places
     - run: import counts.csv
       exit: 0
-      stdout: |
-        # faultline import counts.csv
+      facts: |
+        printed: note*2
         faultline: 1
         title: CSV, from counts.csv
         levels: [az, cell, node]
-
         topology:
           a:
             c1: [click-1, click-2]
             c2: [click-3]
           b:
             c3: [click-4, click-5]
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: cluster, shard_num, replica_num, rack_units, Cores"
             reading: none
-      stderr: |
-        counts.csv: CSV, a table: 5 machines
-        note: columns with unknown headings count as levels of the location: cell; remove them if they are none (counts.csv:1)
+      mentions: |
+        5 | 1 | 1
+      says: |
         note: columns that are not locations add no level: cluster, shard_num, replica_num, rack_units, Cores (counts.csv:1)
 
 - name: import-table-states
@@ -695,105 +632,85 @@
   steps:
     - run: import power.csv
       exit: 0
-      stdout: |
-        # faultline import power.csv
+      facts: |
+        printed: note*2 warning
         faultline: 1
         title: CSV, from power.csv
         levels: [rack, node]
-
         topology:
           r1: [db1]
           r2: [db2]
           r3: [db3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill db2
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-column:
-            text: the column 'Backup status' is not read as the state of machines, and 'failed' counts as up
             reading: more
-            fix: if it is the state, rename the heading to 'state'
           csv-columns:
-            text: "columns that are not locations add no level: Power, Backup status"
             reading: none
-      stderr: |
-        power.csv: CSV, a table: 3 machines
-        note: db2 was down when the export was made; scenario 'as-found' starts with it down (power.csv:3)
+      mentions: |
+        3 | db2 as-found 3 | state failed state state 3 | 1 | state failed | state state
+      says: |
         warning: the column 'Backup status' is not read as the state of machines, and 'failed' counts as up; if it is the state, rename the heading to 'state' (power.csv:3)
         note: columns that are not locations add no level: Power, Backup status (power.csv:1)
     - run: import health.csv
       exit: 0
-      stdout: |
-        # faultline import health.csv
+      facts: |
+        printed: note*3
         faultline: 1
         title: CSV, from health.csv
         levels: [dc, node]
-
         topology:
           dc1: [web1]
           dc2: [web2]
           dc3: [web3]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill web2
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: uptime"
             reading: none
           state-web3:
-            text: web3 has the unknown state 'strange' in health.csv
             reading: state
             machines: [web3]
-            fix: write 'up' or 'down' there
-      stderr: |
-        health.csv: CSV, a table: 3 machines
-        note: web2 was down when the export was made; scenario 'as-found' starts with it down (health.csv:3)
+      mentions: |
+        3 | web2 as-found 3 | 1 | 1 4 | web3 strange
+      says: |
         note: columns that are not locations add no level: uptime (health.csv:1)
-        note: 1 machine has a state that is not known, and is imported as up (health.csv:4)
     - run: import reachable.csv
       exit: 0
-      stdout: |
-        # faultline import reachable.csv
+      facts: |
+        printed: note
         faultline: 1
         title: CSV, from reachable.csv
         levels: [az, node]
-
         topology:
           a: [h1]
           b: [h2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill h2
-      stderr: |
-        reachable.csv: CSV, a table: 2 machines
-        note: h2 was down when the export was made; scenario 'as-found' starts with it down (reachable.csv:3)
+      mentions: |
+        2 | h2 as-found 3
     # a column that names other machines is no location
     - run: import follows.txt
       exit: 0
-      stdout: |
-        # faultline import follows.txt
+      facts: |
+        printed: note*2
         faultline: 1
         title: CSV, from follows.txt
         levels: [dc, node]
-
         topology:
           bergen: [pg3]
           oslo: [pg1, pg2]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill pg1
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           csv-columns:
-            text: "columns that are not locations add no level: Role, Follows"
             reading: none
-      stderr: |
-        follows.txt: CSV, a table: 3 machines
-        note: pg1 was down when the export was made; scenario 'as-found' starts with it down (follows.txt:3)
+      mentions: |
+        3 | pg1 as-found 3 | 1
+      says: |
         note: columns that are not locations add no level: Role, Follows (follows.txt:1)

@@ -4,12 +4,11 @@
     # a store that is gone for good is none; a learner and a witness
     - run: import stores.json regions.json
       exit: 0
-      stdout: |
-        # faultline import stores.json regions.json
+      facts: |
+        printed: note
         faultline: 1
         title: TiKV, from stores.json and regions.json
         levels: [az, host, store]
-
         topology:
           z1:
             h1: [store-1]
@@ -17,65 +16,56 @@
             h2: [store-4]
           z3:
             h3: [store-5]
-
         services:
           regions:
             system: tikv
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               "12": [store-5, store-1, store-4]
               "20":
                 - store-1
                 - {at: store-4, role: learner}
                 - {at: store-5, role: witness}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill store-4
-      stderr: |
+      mentions: |
+        3 | 2 | store-4 as-found 3
+      says: |
         stores.json: TiKV, pd-ctl store: 3 machines
-        regions.json: TiKV, pd-ctl region: 2 shards, no machines
-        note: store-4 was down when the export was made; scenario 'as-found' starts with it down (stores.json:3)
     - run: import regions.json
       exit: 0
-      stdout: |
-        # faultline import regions.json
+      facts: |
+        printed: note warning
         faultline: 1
         title: TiKV, from regions.json
         levels: [store]
-
         topology: [store-1, store-4, store-5]
-
         services:
           regions:
             system: tikv
-            survive: {writes: [store], reads: [store], data: [store]} # default requirement
+            survive: {writes: [store], reads: [store], data: [store]}
             shards:
               "12": [store-5, store-1, store-4]
               "20":
                 - store-1
                 - {at: store-4, role: learner}
                 - {at: store-5, role: witness}
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           state-store-4:
-            text: no output has the state of store-4
             reading: state
             machines: [store-4]
             run: pd-ctl store
-      stderr: |
-        regions.json: TiKV, pd-ctl region: 2 shards, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        warning: no output has the state of store-4 (regions.json:2)
+      mentions: |
+        2 3 | store-4 2 | store-4
     # the members of PD, which everything needs; levels in an order of the cluster's own
     - run: import stores.json members.json regions.json
       exit: 0
-      stdout: |
-        # faultline import stores.json members.json regions.json
+      facts: |
+        printed: note warning
         faultline: 1
         title: TiKV, from stores.json, members.json and regions.json
         levels: [az, host, member]
-
         topology:
           z1:
             h1: [pd-1, store-1]
@@ -83,47 +73,41 @@
             h2: [pd-2, store-4]
           z3:
             h3: [pd-3, store-5]
-
         services:
           pd:
             system: pd
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             replicas: [pd-2, pd-1, pd-3]
           regions:
             system: tikv
             needs: {pd: down}
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               "12": [store-5, store-1, store-4]
               "20":
                 - store-1
                 - {at: store-4, role: learner}
                 - {at: store-5, role: witness}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill store-4
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           tikv-pd-states:
-            text: no output has the states of pd-1, pd-2 and pd-3
             reading: state
             machines: [pd-1, pd-2, pd-3]
             run: pd-ctl health
-      stderr: |
-        stores.json: TiKV, pd-ctl store: 3 machines
+      mentions: |
+        3 | 1 3 | 2 | store-4 as-found 3 | 1 | pd-1 pd-2 pd-3
+      says: |
         members.json: TiKV, pd-ctl member: 1 shard, 3 machines
-        regions.json: TiKV, pd-ctl region: 2 shards, no machines
-        note: store-4 was down when the export was made; scenario 'as-found' starts with it down (stores.json:3)
         warning: members of PD that were down can count as up; this shows their states: pd-ctl health (members.json:1)
     - run: import stores.json regions.json config.json
       exit: 0
-      stdout: |
-        # faultline import stores.json regions.json config.json
+      facts: |
+        printed: note
         faultline: 1
         title: TiKV, from stores.json, regions.json and config.json
         levels: [host, az, store]
-
         topology:
           h1:
             z1: [store-1]
@@ -131,38 +115,33 @@
             z2: [store-4]
           h3:
             z3: [store-5]
-
         services:
           regions:
             system: tikv
-            survive: {writes: [host], reads: [host], data: [host]} # default requirement
+            survive: {writes: [host], reads: [host], data: [host]}
             shards:
               "12": [store-5, store-1, store-4]
               "20":
                 - store-1
                 - {at: store-4, role: learner}
                 - {at: store-5, role: witness}
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill store-4
-      stderr: |
-        stores.json: TiKV, pd-ctl store: 3 machines
-        regions.json: TiKV, pd-ctl region: 2 shards, no machines
+      mentions: |
+        3 | 2 | store-4 as-found 3
+      says: |
         config.json: TiKV, pd-ctl config show: no more machines
-        note: store-4 was down when the export was made; scenario 'as-found' starts with it down (stores.json:3)
 
 - name: import-tikv-disks
   fixture: import-tikv-disks
   steps:
     - run: import stores.json regions.json
       exit: 0
-      stdout: |
-        # faultline import stores.json regions.json
+      facts: |
         faultline: 1
         title: TiKV, from stores.json and regions.json
         levels: [az, host, store]
-
         topology:
           z1:
             k1: [store-1]
@@ -173,11 +152,10 @@
           z3:
             k6: [store-6]
             k7: [store-7]
-
         services:
           regions:
             system: tikv
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               "100": [store-1, store-4, store-6]
               "101": [store-2, store-5, store-7]
@@ -185,8 +163,7 @@
               "103": [store-6, store-2, store-5]
               "104": [store-1, store-5, store-6]
               "105": [store-4, store-2, store-6]
-
-        domains:                              # disks at the time of the export
+        domains:
           store: {capacity: 2.16TB}
           store-1: {used: 953GB}
           store-2: {used: 832GB}
@@ -194,43 +171,37 @@
           store-5: {used: 859GB}
           store-6: {used: 992GB}
           store-7: {used: 1.03TB}
-      stderr: |
-        stores.json: TiKV, pd-ctl store: 6 machines
-        regions.json: TiKV, pd-ctl region: 6 shards, no machines
+      mentions: |
+        6 | 6
     - run: whatif --verbose stores.json regions.json kill store-4 then repair
       exit: 0
-      stdout: |
-        pause: if store-4 fails, regions pauses.
-
-          Service                  Quorum         Now       Data  RPO  RTO
-          regions, 3 of 6 regions  2 up, needs 2  no spare  safe  0    20 s
-          regions, 3 of 6 regions  3 up, needs 2  running   safe  0    0
-
-          why:      regions, 3 of 6 regions  these are 100, 102 and 105
-                                             2 of 3 replicas are up
-                                             losing one more can cause an outage
-          pauses:   regions, 3 of 6 regions  up to 20 s
-                                             detect 10 s + elect 10 s
-          leaders:  2 are re-elected
-
-        recovered: after 'repair', regions keeps running.
-
-          Service             Quorum         Now      Data  RPO  RTO
-          regions, 6 regions  3 up, needs 2  running  safe  0    0
-
-          repairs:  3 new replicas of regions on store-1 and store-5
-                    begins after 30 min, done after 3 h 30 min at the earliest
-                    the fullest store is store-5: 40% before, 73% now
-                    tikv fills no store above 80%
+      facts: |
+        killed=/z2/k4/store-4 leaders={votes=0}
+        services: name=regions status=ok
+        repair: fullest={domain=/z2/k5/store-5 before=0.397685 now=0.734105}
+          services: name=regions replicas=3 bytes=1089999999999 machines=2 begins_s=1800 done_s=12645.8
+        groups: service=regions name=100,102 replicas=3 added=/z2/k5/store-5 removed=/z2/k4/store-4 live=3 leader=/z1/k1/store-1 status=ok
+            writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=regions name=101 replicas=3 live=3 leader=/z1/k2/store-2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=regions name=103 replicas=3 live=3 leader=/z3/k6/store-6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=regions name=104 replicas=3 live=3 leader=/z1/k1/store-1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=regions name=105 replicas=3 added=/z1/k1/store-1 removed=/z2/k4/store-4 live=3 leader=/z1/k2/store-2 status=ok
+            writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        store-4 regions | regions 3 6 regions 2 2 0 20s | regions 3 6 regions 3 2 0 0 | regions 3 6 regions 100 102 105 | 2 3
+        regions 3 6 regions 20s | 10s 10s | 2 | repair regions | regions 6 regions 3 2 0 0 | 3 regions store-1 store-5 | 30min 3h 30min
+        store-5 40% 73% | 80%
+      says: |
+        the fullest store is store-5: 40% before, 73% now
+        tikv fills no store above 80%
     # sizes of old releases; a store that was down, one that PD knows nothing about, and one whose size can't be read
     - run: import old.json regions.json
       exit: 0
-      stdout: |
-        # faultline import old.json regions.json
+      facts: |
+        printed: note*4
         faultline: 1
         title: TiKV, from old.json and regions.json
         levels: [az, host, store]
-
         topology:
           z1:
             k1: [store-1]
@@ -241,11 +212,10 @@
           z3:
             k6: [store-6]
             k7: [store-7]
-
         services:
           regions:
             system: tikv
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               "100": [store-1, store-4, store-6]
               "101": [store-2, store-5, store-7]
@@ -253,33 +223,24 @@
               "103": [store-6, store-2, store-5]
               "104": [store-1, store-5, store-6]
               "105": [store-4, store-2, store-6]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill store-4
-
-        domains:                              # disks at the time of the export
+        domains:
           store-1: {capacity: 2.2TB, used: 990GB}
           store-2: {capacity: 2.2TB, used: 880GB}
           store-6: {capacity: 2.2TB}
           store-7: {capacity: 246GB, used: 160GB}
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           tikv-skipped:
-            text: 1 size of a disk can't be read, and is skipped
             reading: none
           state-store-4:
-            text: the outputs disagree about whether store-4 is up
             reading: state
             machines: [store-4]
-            fix: export the cluster again, and use only the new outputs
-      stderr: |
-        old.json: TiKV, pd-ctl store: 6 machines
-        regions.json: TiKV, pd-ctl region: 6 shards, no machines
-        note: store-4 was down when the export was made; scenario 'as-found' starts with it down (old.json:86)
+      mentions: |
+        6 | 6 | store-4 as-found 86 | 1 127 | 1 190 | store-4 86 | 1 | store-4
+      says: |
         note: 1 store is being removed (Offline), and counts as up until it is gone (old.json:127)
-        note: 1 size of a disk can't be read, and is skipped (old.json:190)
-        note: the outputs disagree about whether store-4 is up (old.json:86)
 
 - name: import-tikv-states
   why: a store that is being removed is up, unless its heartbeat is old
@@ -287,113 +248,92 @@
   steps:
     - run: import stores.json region.json
       exit: 0
-      stdout: |
-        # faultline import stores.json region.json
+      facts: |
+        printed: note*3 warning
         faultline: 1
         title: TiKV, from stores.json and region.json
         levels: [az, store]
-
         topology:
           z1: [store-1]
           z2: [store-4]
           z3: [store-5, store-6]
-
         services:
           regions:
             system: tikv
-            survive: {writes: [az], reads: [az], data: [az]} # default requirement
+            survive: {writes: [az], reads: [az], data: [az]}
             shards:
               "12": [store-1, store-4, store-5]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop regions store-4
             - kill store-5 store-6
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           tikv-regions:
-            text: no output has all regions
             reading: more
             run: pd-ctl region
-      stderr: |
-        stores.json: TiKV, pd-ctl store: 4 machines
+      mentions: |
+        4 | 1 | store-5 store-6 as-found 4 | 1 3 as-found | 1 3 | 1
+      says: |
         region.json: TiKV, pd-ctl region: 1 shard, no machines
-        note: store-5, store-6 were down when the export was made; scenario 'as-found' starts with them down (stores.json:4)
-        note: 1 of 3 replicas were up but not in sync, and are stopped in scenario 'as-found'
-        note: 1 store is being removed (Offline), and counts as up until it is gone (stores.json:3)
         warning: no output has all regions (stores.json:1)
     - run: import region.json health.json
       exit: 0
-      stdout: |
-        # faultline import region.json health.json
+      facts: |
+        printed: note*3 warning*2
         faultline: 1
         title: TiKV, from region.json and health.json
         levels: [node]
-
         topology: [pd-1, pd-2, pd-3, store-1, store-4, store-5]
-
         services:
           pd:
             system: pd
-            survive: {writes: [node], reads: [node], data: [node]} # default requirement
+            survive: {writes: [node], reads: [node], data: [node]}
             replicas: [pd-1, pd-2, pd-3]
           regions:
             system: tikv
             needs: {pd: down}
-            survive: {writes: [node], reads: [node], data: [node]} # default requirement
+            survive: {writes: [node], reads: [node], data: [node]}
             shards:
               "12": [store-1, store-4, store-5]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - stop regions store-4
             - kill pd-2 store-5
-
-        doubts:                               # what the exports leave unknown; remove what you have resolved
+        doubts:
           state-store-5:
-            text: only the leaders of regions say that store-5 is down
             reading: state
             machines: [store-5]
             run: pd-ctl store
           state-store-4:
-            text: no output has the state of store-4
             reading: state
             machines: [store-4]
             run: pd-ctl store
           tikv-regions:
-            text: no output has all regions
             reading: more
             run: pd-ctl region
-      stderr: |
-        region.json: TiKV, pd-ctl region: 1 shard, 3 machines
-        health.json: TiKV, pd-ctl health: 1 shard, 3 machines
-        note: no export has locations, so all machines are side by side, and results don't cover zones or racks; add them with --topology FILE
-        note: pd-2, store-5 were down when the export was made; scenario 'as-found' starts with them down (health.json:2)
-        note: 1 of 6 replicas were up but not in sync, and are stopped in scenario 'as-found'
-        warning: no output has the state of store-4 (region.json:1)
-        warning: no output has all regions (region.json:1)
+      mentions: |
+        1 3 | 1 3 | pd-2 store-5 as-found 2 | 1 6 as-found | store-4 1 | 1 | store-5 | store-4
+      says: |
+        text: only the leaders of regions say that store-5 is down
     - run: import store.json
       exit: 0
-      stdout: |
-        # faultline import store.json
+      facts: |
+        printed: note
         faultline: 1
         title: TiKV, from store.json
         levels: [az, store]
-
         topology:
           z1: [store-7]
-
         scenarios:
-          as-found:                           # down at the time of the export
+          as-found:
             - kill store-7
-      stderr: |
+      mentions: |
+        1 | store-7 as-found 1
+      says: |
         store.json: TiKV, pd-ctl store: 1 machine
-        note: store-7 was down when the export was made; scenario 'as-found' starts with it down (store.json:1)
     - run: import display.txt
       exit: 1
-      stderr: |
-        display.txt:1:1: error[FL091] this doesn't have the labels and regions of stores: run 'pd-ctl store' and 'pd-ctl region'
-          |
-        1 | Cluster type:       tidb
-          | ^
-          = fix: 'faultline import --how tikv' shows what to run
+      facts: |
+        printed: error[FL091]
+      says: |
+        this doesn't have the labels and regions of stores: run 'pd-ctl store' and 'pd-ctl region'

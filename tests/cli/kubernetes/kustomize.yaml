@@ -3,15 +3,17 @@
   fixture: manifests-kustomize
   run: check --nodes 3x3 prod
   exit: 0
-  stdout: |
-    prod/patch.yaml:3:18: note[FL605] Deployment 'web' is not checked: a kustomization lists its file as a patch
-      |
-    3 | metadata: {name: web}
-      |                  ^~~
-      = fix: check the result: faultline check --kustomize DIR
-
-      more:  faultline explain FL605
-
+  facts: |
+    verdict: passed
+    printed: note[FL605]
+    files: file=prod/kustomization.yaml
+    files: file=prod/patch.yaml
+      diagnostics: code=FL605 severity=note line=3 column=18 service=web
+  mentions: |
+    web
+  says: |
+    Deployment 'web' is not checked: a kustomization lists its file as a patch
+    check the result: faultline check --kustomize DIR
     passed: no findings (1 resource not checked, 2 files checked)
 
 - name: manifests-overlays
@@ -21,110 +23,86 @@
     # without a build, the base isn't final
     - run: check --nodes 3x3 base prod
       exit: 0
-      stdout: |
-        base/etcd.yaml:3:18: warning[FL605] 1 workload is not checked, because Kustomize may change it
-          |
-        3 | metadata: {name: etcd}
-          |                  ^~~~
-          = why: 'patches' in prod/kustomization.yaml may change etcd
-          = fix: add --kustomize, to check what the overlays build
-
-          more:  faultline explain FL605
-
+      facts: |
+        verdict: passed
+        printed: warning[FL605]
+        files: file=base/etcd.yaml
+          diagnostics: code=FL605 severity=warning line=3 column=18
+        files: file=base/kustomization.yaml
+        files: file=prod/kustomization.yaml
+        files: file=prod/three.yaml
+      mentions: |
+        1 | patches
+      says: |
+        1 workload is not checked, because Kustomize may change it
+        'patches' in prod/kustomization.yaml may change etcd
+        add --kustomize, to check what the overlays build
         passed: 1 warning (4 files checked)
     # the finding is in the patch that sets the number
     - run: check --kustomize prod
       exit: 1
-      stdout: |
-        prod/three.yaml:5:13: error[FL601] 'prod-etcd' may not survive the failure of a zone
-          |
-        5 |   replicas: 3
-          |             ^
-          = why: it may end up in one zone if the other zones are full or cordoned: prod-etcd-0, prod-etcd-1 and prod-etcd-2 all in zone-1
-                 as built by prod/kustomization.yaml
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app: etcd}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
-
-          more:  faultline explain FL601
-
-        failed: 1 error (1 workload checked, 2 files checked)
+      facts: |
+        verdict: failed
+        printed: error[FL601]
+        files: file=prod/kustomization.yaml
+          workloads: name=prod-etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3}
+              worst={zone=3 host=3} exact=true findings=zone
+        files: file=prod/three.yaml
+          diagnostics: code=FL601 severity=error line=5 column=13 service=prod-etcd
+      mentions: |
+        prod-etcd | prod-etcd-0 prod-etcd-1 prod-etcd-2 zone-1 | 1 3
+      says: |
+        as built by prod/kustomization.yaml
+        add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app: etcd}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
     - run: check --kustomize broken
       exit: 1
-      stdout: |
-        broken/kustomization.yaml:1:1: error[FL611] Kustomize can't build 'broken'
-          |
-        1 | namePrefix: broken-
-          | ^
-          = why: Error: no matches for the patch
-
-        broken/etcd.yaml:3:18: note[FL605] StatefulSet 'etcd' is not checked: without 'template', it counts as a patch
-          |
-        3 | metadata: {name: etcd}
-          |                  ^~~~
-          = fix: apply it yourself, and pipe the result to: faultline check -
-
-          more:  faultline explain FL605 FL611
-
+      facts: |
+        verdict: failed
+        printed: error[FL611] note[FL605]
+        files: file=broken/etcd.yaml
+          diagnostics: code=FL605 severity=note line=3 column=18 service=etcd
+        files: file=broken/kustomization.yaml
+          diagnostics: code=FL611 severity=error line=1 column=1 service=broken
+      mentions: |
+        broken | etcd template
+      says: |
+        Kustomize can't build 'broken'
+        Error: no matches for the patch
+        StatefulSet 'etcd' is not checked: without 'template', it counts as a patch
+        apply it yourself, and pipe the result to: faultline check -
         failed: 1 error (1 resource not checked, 2 files checked)
     - run: check --kustomize refused --verbose
       exit: 0
-      stdout: |
-        refused/generator/kustomization.yaml:1:40: note[FL611] 'refused/generator' is not built
-          |
-        1 | configMapGenerator: [{name: a, files: ["a=http://example.invalid/a"]}]
-          |                                        ^~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = why: it names a URL: http://example.invalid/a
-          = fix: if you trust it, build it yourself: kustomize build DIR | faultline check -
-
-        refused/helm/kustomization.yaml:1:13: note[FL611] 'refused/helm' is not built
-          |
-        1 | helmCharts: [{name: app}]
-          |             ^
-          = why: it uses Helm: helmCharts
-          = fix: if you trust it, build it yourself: kustomize build DIR | faultline check -
-
-        refused/outside/kustomization.yaml:1:13: warning[FL611] 'refused/outside' is not built
-          |
-        1 | resources: [/srv/app]
-          |             ^~~~~~~~
-          = why: it names a path outside the repository: /srv/app
-          = fix: if you trust it, build it yourself: kustomize build DIR | faultline check -
-
-        refused/patch/kustomization.yaml:1:18: note[FL611] 'refused/patch' is not built
-          |
-        1 | patches: [{path: "http://example.invalid/patch.yaml"}]
-          |                  ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = why: it names a URL: http://example.invalid/patch.yaml
-          = fix: if you trust it, build it yourself: kustomize build DIR | faultline check -
-
-        refused/plugin/kustomization.yaml:1:13: note[FL611] 'refused/plugin' is not built
-          |
-        1 | generators: [secrets.yaml]
-          |             ^
-          = why: it uses a plugin: generators
-          = fix: if you trust it, build it yourself: kustomize build DIR | faultline check -
-
-        refused/repository/kustomization.yaml:1:13: note[FL611] 'refused/repository' is not built
-          |
-        1 | resources: [github.com/example/app]
-          |             ^~~~~~~~~~~~~~~~~~~~~~
-          = why: it names a URL: github.com/example/app
-          = fix: if you trust it, build it yourself: kustomize build DIR | faultline check -
-
-        refused/spelling/kustomization.yaml:1:13: warning[FL611] 'refused/spelling' is not built
-          |
-        1 | Resources: [app.yaml]
-          |             ^~~~~~~~
-          = why: it names a path that isn't a file or directory here: app.yaml
-
-        refused/url/kustomization.yaml:1:13: note[FL611] 'refused/nested' is not built
-          |
-        1 | resources: [https://example.invalid/app.yaml]
-          |             ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-          = why: it names a URL: https://example.invalid/app.yaml
-          = fix: if you trust it, build it yourself: kustomize build DIR | faultline check -
-
-          more:  faultline explain FL611
-
+      facts: |
+        verdict: passed
+        printed: note[FL611]*6 warning[FL611]*2
+        files: file=refused/generator/kustomization.yaml
+          diagnostics: code=FL611 severity=note line=1 column=40 service=refused/generator
+        files: file=refused/helm/kustomization.yaml
+          diagnostics: code=FL611 severity=note line=1 column=13 service=refused/helm
+        files: file=refused/nested/kustomization.yaml
+        files: file=refused/outside/kustomization.yaml
+          diagnostics: code=FL611 severity=warning line=1 column=13 service=refused/outside
+        files: file=refused/patch/kustomization.yaml
+          diagnostics: code=FL611 severity=note line=1 column=18 service=refused/patch
+        files: file=refused/plugin/kustomization.yaml
+          diagnostics: code=FL611 severity=note line=1 column=13 service=refused/plugin
+        files: file=refused/repository/kustomization.yaml
+          diagnostics: code=FL611 severity=note line=1 column=13 service=refused/repository
+        files: file=refused/spelling/kustomization.yaml
+          diagnostics: code=FL611 severity=warning line=1 column=13 service=refused/spelling
+        files: file=refused/url/kustomization.yaml
+          diagnostics: code=FL611 severity=note line=1 column=13 service=refused/nested
+      mentions: |
+        refused generator | refused helm | refused outside | outside repository | refused patch | refused plugin | plugin
+        refused repository | refused spelling | refused nested
+      says: |
+        it names a URL: http://example.invalid/a
+        if you trust it, build it yourself: kustomize build DIR | faultline check -
+        it uses Helm: helmCharts
+        it names a path outside the repository: /srv/app
+        it uses a plugin: generators
+        it names a path that isn't a file or directory here: app.yaml
         passed: 2 warnings (6 notes, 9 files checked)
     - run: check --kustomize --new-only HEAD prod
       exit: 2

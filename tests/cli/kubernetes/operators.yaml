@@ -3,70 +3,96 @@
   fixture: manifests-operator-requests
   run: check --nodes nodes.json --select FL603 --format gcc input.yaml
   exit: 1
-  stdout: |
+  facts: |
+    printed: error*8
+    files: file=input.yaml
+      diagnostics: code=FL603 severity=error line=4 column=19 service=pg
+      diagnostics: code=FL603 severity=error line=9 column=18 service=pool
+      diagnostics: code=FL603 severity=error line=14 column=26 service=old-kafka
+      diagnostics: code=FL603 severity=error line=19 column=52 service=es-es-a
+      diagnostics: code=FL603 severity=error line=24 column=18 service=etcd
+      diagnostics: code=FL603 severity=error line=29 column=97 service=cass-dc1
+      diagnostics: code=FL603 severity=error line=34 column=18 service=mq-server
+      diagnostics: code=FL603 severity=error line=39 column=15 service=crdb
+      workloads: name=pg kind=Cluster namespace=default system=cloudnative-pg replicas=3 needs=1 first={zone=0 host=0}
+          worst={zone=0 host=0} exact=true findings=pending
+      workloads: name=pool kind=KafkaNodePool namespace=default system=kafka replicas=3 needs=1 first={zone=0 host=0}
+          worst={zone=0 host=0} exact=true findings=pending
+      workloads: name=old-kafka kind=Kafka namespace=default system=kafka replicas=3 needs=1 first={zone=0 host=0} worst={zone=0 host=0}
+          exact=true findings=pending
+      workloads: name=es-es-a kind=Elasticsearch namespace=default system=elasticsearch replicas=3 needs=2 first={zone=0 host=0}
+          worst={zone=0 host=0} exact=true findings=pending
+      workloads: name=etcd kind=EtcdCluster namespace=default system=etcd replicas=3 needs=2 first={zone=0 host=0} worst={zone=0 host=0}
+          exact=true findings=pending
+      workloads: name=cass-dc1 kind=K8ssandraCluster namespace=default system=cassandra replicas=3 needs=1 first={zone=0 host=0}
+          worst={zone=0 host=0} exact=true findings=pending
+      workloads: name=mq-server kind=RabbitmqCluster namespace=default system=rabbitmq-quorum replicas=3 needs=2 first={zone=0 host=0}
+          worst={zone=0 host=0} exact=true findings=pending
+      workloads: name=crdb kind=CrdbCluster namespace=default system=cockroachdb replicas=3 needs=2 first={zone=0 host=0}
+          worst={zone=0 host=0} exact=true findings=pending
+      workloads: name=small kind=Cluster namespace=default system=cloudnative-pg replicas=3 needs=1 first={zone=3 host=3}
+          worst={zone=3 host=3} exact=true findings=zone
+      room: level=none room=no pending=24 short=cpu cpu=32.5 memory=0
+      room: level=zone domain=z1,z2,z3 room=no pending=24 short=cpu cpu=48.75 memory=0
+      room: level=node domain=n1,n2,n3 room=no pending=24 short=cpu cpu=48.75 memory=0
+  mentions: |
+    pg | pool | old-kafka | es-es-a | etcd | cass-dc1 | mq-server | crdb
+  says: |
     input.yaml:4:19: error: 'pg' may have pods that never start [FL603]
-    input.yaml:9:18: error: 'pool' may have pods that never start [FL603]
-    input.yaml:14:26: error: 'old-kafka' may have pods that never start [FL603]
-    input.yaml:19:52: error: 'es-es-a' may have pods that never start [FL603]
-    input.yaml:24:18: error: 'etcd' may have pods that never start [FL603]
-    input.yaml:29:97: error: 'cass-dc1' may have pods that never start [FL603]
-    input.yaml:34:18: error: 'mq-server' may have pods that never start [FL603]
-    input.yaml:39:15: error: 'crdb' may have pods that never start [FL603]
 
 - name: manifests-operators
   fixture: manifests-operators
   steps:
     - run: check --nodes 3x3 storage.yaml databases.yaml
       exit: 1
-      stdout: |
-        storage.yaml:19:18: error[FL601] 'disks' may not survive the failure of a zone
-           |
-        19 |   failureDomain: host
-           |                  ^~~~
-           = why: it may end up in one zone: all 3 replicas in zone-1
-           = fix: set failureDomain: zone; any zone may then fail
-
-        databases.yaml:4:18: error[FL601] 'queue-server' may not survive the failure of a zone
-          |
-        4 | spec: {replicas: 3}
-          |                  ^
-          = why: it may end up in one zone if the other zones are full or cordoned: all 3 pods in zone-1
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone to spec.override.statefulSet.spec.template.spec with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app.kubernetes.io/name: queue}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
-
-        databases.yaml:20:10: error[FL601] 'ledger' may not survive the failure of a zone
-           |
-        20 |   nodes: 3
-           |          ^
-           = why: it may end up in one zone if the other zones are full or cordoned: all 3 pods in zone-1
-           = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone to spec with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app.kubernetes.io/name: cockroachdb, app.kubernetes.io/instance: ledger, app.kubernetes.io/component: database}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
-
-        storage.yaml:3:18: note[FL610] 'rook-ceph-mon' has no disruption budget in these files
-          |
-        3 | metadata: {name: storage, namespace: rook-ceph}
-          |                  ^~~~~~~
-          = why: drains may evict all 3 members at once; it needs 2
-          = fix: add a PodDisruptionBudget with maxUnavailable: 1 and selector: {matchLabels: {app: rook-ceph-mon}}
-          = also: queue-server, shop-pd and shop-tikv
-
-        storage.yaml:10:9: note[FL609] pods of 'rook-ceph-mon' gather while a zone is gone
-           |
-        10 |       - topologyKey: topology.kubernetes.io/zone
-           |         ^
-           = why: if all nodes of a zone are deleted, they move to the other zones and stay there, unless their disks hold them back
-                  one more zone failure then stops it
-           = fix: set minDomains: 3
-           = also: shop-pd and shop-tikv
-
-        databases.yaml:18:18: note[FL605] 'ledger' has rules for unknown labels of nodes
-           |
-        18 | metadata: {name: ledger}
-           |                  ^~~~~~
-           = why: its rules for pool are taken to permit all nodes
-           = fix: use the nodes of your cluster: kubectl get nodes -o json > nodes.json, and --nodes nodes.json
-
-          more:  faultline explain FL601 FL605 FL609 FL610
-                 --verbose shows each finding in its file
-
+      facts: |
+        verdict: failed
+        printed: error[FL601]*3 note[FL605] note[FL609] note[FL610]
+        files: file=storage.yaml
+          diagnostics: code=FL610 severity=note line=3 column=18 service=rook-ceph-mon
+          diagnostics: code=FL609 severity=note line=10 column=9 service=rook-ceph-mon
+          diagnostics: code=FL601 severity=error line=19 column=18 service=disks
+          workloads: name=rook-ceph-mon kind=CephCluster namespace=rook-ceph system=consensus replicas=3 needs=2 first={zone=1 host=1}
+              worst={zone=1 host=1} exact=true safe=true
+          workloads: name=disks kind=CephBlockPool namespace=rook-ceph system=ceph replicas=3 needs=2 first={zone=3 host=1}
+              worst={zone=3 host=1} exact=true findings=zone
+        files: file=databases.yaml
+          diagnostics: code=FL610 severity=note line=3 column=18 service=queue-server
+          diagnostics: code=FL601 severity=error line=4 column=18 service=queue-server
+          diagnostics: code=FL610 severity=note line=8 column=18 service=shop-pd
+          diagnostics: code=FL610 severity=note line=8 column=18 service=shop-tikv
+          diagnostics: code=FL609 severity=note line=11 column=31 service=shop-pd
+          diagnostics: code=FL609 severity=note line=11 column=31 service=shop-tikv
+          diagnostics: code=FL605 severity=note line=18 column=18 service=ledger
+          diagnostics: code=FL601 severity=error line=20 column=10 service=ledger
+          workloads: name=queue-server kind=RabbitmqCluster namespace=default system=rabbitmq-quorum replicas=3 needs=2
+              first={zone=3 host=3} worst={zone=3 host=3} exact=true findings=zone
+          workloads: name=shop-pd kind=TidbCluster namespace=default system=pd replicas=3 needs=2 first={zone=1 host=1}
+              worst={zone=1 host=1} exact=true safe=true
+          workloads: name=shop-tikv kind=TidbCluster namespace=default system=tikv replicas=3 needs=2 first={zone=1 host=1}
+              worst={zone=1 host=1} exact=true safe=true
+          workloads: name=shop-tidb kind=TidbCluster namespace=default replicas=2 needs=1 first={zone=1 host=1} worst={zone=1 host=1}
+              exact=true safe=true
+          workloads: name=ledger kind=CrdbCluster namespace=default system=cockroachdb replicas=3 needs=2 first={zone=3 host=3}
+              worst={zone=3 host=3} exact=true findings=zone
+      mentions: |
+        disks | 3 zone-1 | queue-server | 3 zone-1 | 1 3 disks | ledger | 3 zone-1 | 1 3 ledger disks | rook-ceph-mon | 3 2
+        1 rook-ceph-mon | queue-server shop-pd shop-tikv | rook-ceph-mon | disks | 3 | shop-pd shop-tikv | ledger
+      says: |
+        it may end up in one zone: all 3 replicas in zone-1
+        set failureDomain: zone; any zone may then fail
+        add a topologySpreadConstraint for topology.kubernetes.io/zone to spec.override.statefulSet.spec.template.spec with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app.kubernetes.io/name: queue}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
+        add a topologySpreadConstraint for topology.kubernetes.io/zone to spec with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app.kubernetes.io/name: cockroachdb, app.kubernetes.io/instance: ledger, app.kubernetes.io/component: database}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
+        'rook-ceph-mon' has no disruption budget in these files
+        drains may evict all 3 members at once; it needs 2
+        add a PodDisruptionBudget with maxUnavailable: 1 and selector: {matchLabels: {app: rook-ceph-mon}}
+        pods of 'rook-ceph-mon' gather while a zone is gone
+        if all nodes of a zone are deleted, they move to the other zones and stay there, unless their disks hold them back
+        one more zone failure then stops it
+        set minDomains: 3
+        'ledger' has rules for unknown labels of nodes
+        its rules for pool are taken to permit all nodes
+        use the nodes of your cluster: kubectl get nodes -o json > nodes.json, and --nodes nodes.json
         failed: 3 errors (8 notes, 7 workloads checked, 2 files checked)
     - run: import storage.yaml
       exit: 0
@@ -95,25 +121,32 @@
     # a system that is set for pools decides how many pods they need together
     - run: check --quiet system.yaml
       exit: 1
-      stdout: |
-        system.yaml:5:18: error[FL601] the pools of 'c' may not survive the failure of a zone
-          |
-        5 | spec: {replicas: 2, roles: [broker], storage: {type: ephemeral}, template: {pod: {affinity: {nodeAffinity: {requ...
-          |                  ^
-          = why: p1 and p2 may together have up to 2 of their 4 pods in zone-1
-                 if zone-1 fails, 2 are left, and 'c' needs 3
-          = fix: no rule is enough: it can lose only 1 of its 4 pods, which takes 4 zones, and there are 3; add zones
+      facts: |
+        printed: error[FL601]
+        files: file=system.yaml
+          diagnostics: code=FL601 severity=error line=5 column=18 service=p1
+          workloads: name=p1,p2 kind=KafkaNodePool namespace=default system=raft replicas=2 needs=2 first={zone=2 host=2}
+              worst={zone=2 host=2} exact=true findings=zone
+      mentions: |
+        c | p1 p2 2 4 zone-1 | zone-1 2 c 3 | 1 4 4 3
+      says: |
+        the pools of 'c' may not survive the failure of a zone
+        p1 and p2 may together have up to 2 of their 4 pods in zone-1
+        if zone-1 fails, 2 are left, and 'c' needs 3
+        no rule is enough: it can lose only 1 of its 4 pods, which takes 4 zones, and there are 3; add zones
     # the strictest requirement of any pool counts
     - run: check --quiet survive.yaml
       exit: 1
-      stdout: |
-        survive.yaml:15:18: error[FL601] the pools of 'c' may not survive the failure of a zone
-           |
-        15 | spec: {replicas: 1, roles: [controller], storage: {type: ephemeral}}
-           |                  ^
-           = why: a, b and c may together have up to 3 of their 3 pods in zone-1
-                  if zone-1 fails, 0 are left, and 'c' needs 2
-           = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone to each of them with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {strimzi.io/cluster: c, strimzi.io/controller-role: "true"}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
+      facts: |
+        printed: error[FL601]
+        files: file=survive.yaml
+          diagnostics: code=FL601 severity=error line=15 column=18 service=c
+          workloads: name=a,b,c kind=KafkaNodePool namespace=default system=kraft replicas=1 needs=1 first={zone=1 host=1}
+              worst={zone=1 host=1} exact=true findings=zone
+      mentions: |
+        c | b c 3 3 zone-1 | zone-1 0 c 2 | 1 3 c
+      says: |
+        add a topologySpreadConstraint for topology.kubernetes.io/zone to each of them with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {strimzi.io/cluster: c, strimzi.io/controller-role: "true"}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
 
 - name: operator-budget-1
   why: >-

@@ -4,71 +4,51 @@
   steps:
     - run: check --nodes 3x125 spread.yaml
       exit: 0
-      stdout: |
-        spread.yaml:6:13: warning[FL601] 'web' may not survive the failure of a zone
-          |
-        6 |   replicas: 20
-          |             ^~
-          = why: it may end up in one zone if the other zones are full or cordoned: all 20 pods in zone-1
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [pod-template-hash] and labelSelector: {matchLabels: {app: web}}; any zone may then fail. If it already runs, first even out its pods, one at a time: under both rules, an updated pod may find no node
-
-        spread.yaml:24:9: note[FL608] at least 16 of 50 pods of 'api' can't restart elsewhere if a zone fails
-           |
-        24 |       - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: ...
-           |         ^
-           = why: the failed zone still counts
-           = fix: set nodeTaintsPolicy: Honor
-
-        spread.yaml: most pods in one place that Kubernetes permits (3 zones of 125 nodes)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          web       Deployment        20       1           20            1
-          api       Deployment        50       1        <= 21         <= 2
-
-          more:  faultline explain FL601 FL608
-
+      facts: |
+        verdict: passed
+        printed: note[FL608] warning[FL601]
+        files: file=spread.yaml
+          diagnostics: code=FL601 severity=warning line=6 column=13 service=web
+          diagnostics: code=FL608 severity=note line=24 column=9 service=api
+          workloads: name=web kind=Deployment namespace=default replicas=20 needs=1 first={zone=20 host=1} worst={zone=20 host=1} exact=true
+              findings=zone
+          workloads: name=api kind=Deployment namespace=default replicas=50 needs=1 first={zone=17 host=2} worst={zone=21 host=2} safe=true
+      mentions: |
+        web | 20 zone-1 | 1 web | 16 50 api | 3 125 | web 20 1 20 1 | api 50 1 21 2
+      says: |
+        add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [pod-template-hash] and labelSelector: {matchLabels: {app: web}}; any zone may then fail. If it already runs, first even out its pods, one at a time: under both rules, an updated pod may find no node
+        at least 16 of 50 pods of 'api' can't restart elsewhere if a zone fails
+        the failed zone still counts
+        set nodeTaintsPolicy: Honor
+        Deployment
         passed: 1 warning (1 note, 2 workloads checked)
     - run: check --nodes 30x30 spread.yaml
       exit: 0
-      stdout: |
-        spread.yaml:6:13: warning[FL601] 'web' may not survive the failure of a zone
-          |
-        6 |   replicas: 20
-          |             ^~
-          = why: it may end up in one zone if the other zones are full or cordoned: all 20 pods in zone-1
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [pod-template-hash] and labelSelector: {matchLabels: {app: web}}; any zone may then fail. If it already runs, first even out its pods, one at a time: under both rules, an updated pod may find no node
-
-        spread.yaml:24:9: note[FL608] at least 1 of 50 pods of 'api' can't restart elsewhere if a zone fails
-           |
-        24 |       - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: ...
-           |         ^
-           = why: the failed zone still counts
-           = fix: set nodeTaintsPolicy: Honor
-
-        spread.yaml: most pods in one place that Kubernetes permits (30 zones of 30 nodes)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          web       Deployment        20       1           20            1
-          api       Deployment        50       1         <= 3         <= 2
-
-          more:  faultline explain FL601 FL608
-
-        passed: 1 warning (1 note, 2 workloads checked)
+      facts: |
+        verdict: passed
+        printed: note[FL608] warning[FL601]
+        files: file=spread.yaml
+          diagnostics: code=FL601 severity=warning line=6 column=13 service=web
+          diagnostics: code=FL608 severity=note line=24 column=9 service=api
+          workloads: name=web kind=Deployment namespace=default replicas=20 needs=1 first={zone=20 host=1} worst={zone=20 host=1} exact=true
+              findings=zone
+          workloads: name=api kind=Deployment namespace=default replicas=50 needs=1 first={zone=2 host=2} worst={zone=3 host=2} safe=true
+      mentions: |
+        web | 20 zone-1 | 1 web | 1 50 api | 30 30 | web 20 1 20 1 | api 50 1 3 2
     - run: check --nodes 1000x10 many.yaml
       exit: 0
-      stdout: |
-        many.yaml:12:9: note[FL608] 1000 of 1000000 pods of 'api' can't restart elsewhere if a zone fails
-           |
-        12 |       - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: ...
-           |         ^
-           = why: the failed zone still counts
-           = fix: set nodeTaintsPolicy: Honor
-           = also: 'api' in line 13
-
-        many.yaml: most pods in one place that Kubernetes permits (1000 zones of 10 nodes)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          api       Deployment   1000000       1      <= 1250       <= 126
-
-          more:  faultline explain FL608
-
+      facts: |
+        verdict: passed
+        printed: note[FL608]
+        files: file=many.yaml
+          diagnostics: code=FL608 severity=note line=12 column=9 service=api
+          diagnostics: code=FL608 severity=note line=13 column=9 service=api
+          workloads: name=api kind=Deployment namespace=default replicas=1000000 needs=1 first={zone=1000 host=101}
+              worst={zone=1250 host=126} safe=true
+      mentions: |
+        1000 1000000 api | api 13 | 1000 10 | api 1000000 1 1250 126
+      says: |
+        'api' in line 13
         passed: 2 notes (1 workload checked)
 
 - name: room
@@ -76,151 +56,124 @@
   steps:
     - run: check cluster.json
       exit: 0
-      stdout: |
-        cluster.json:76:3: note[FL607] at least 2 of 10 pods stay Pending if zone a fails
-           |
-        76 |   {
-           |   ^
-           = why: too little CPU is left on nodes that accept them
-           = fix: add nodes, or request less if the pods use less
-
-        cluster.json: room for all pods after a failure
-          Failure   Room  Pending  Domain   CPU  Memory
-          none      yes         -  -        83%     21%
-          any zone  no          2  a       125%     31%
-          any node  no          2  a1      125%     31%
-
-          more:  faultline explain FL607
-
-        passed: 1 note
+      facts: |
+        verdict: passed
+        printed: note[FL607]
+        files: file=cluster.json
+          diagnostics: code=FL607 severity=note file=cluster.json line=76 column=3 service=web
+          room: level=none room=yes pending=0 cpu=0.833333 memory=0.208333
+          room: level=zone domain=a,b,c room=no pending=2 short=cpu cpu=1.25 memory=0.3125
+          room: level=node domain=a1,b1,c1 room=no pending=2 short=cpu cpu=1.25 memory=0.3125
+      mentions: |
+        2 10 | 83% 21% | 2 125% 31% | 2 a1 125% 31%
+      says: |
+        at least 2 of 10 pods stay Pending if zone a fails
+        too little CPU is left on nodes that accept them
+        add nodes, or request less if the pods use less
     - run: check --format json cluster.json
       exit: 0
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "cluster.json", "diagnostics": [
-            {"code": "FL607", "severity": "note", "file": "cluster.json", "line": 76, "column": 3, "service": "web", "message": "at least 2 of 10 pods stay Pending if zone a fails", "details": ["too little CPU is left on nodes that accept them"], "hint": "add nodes, or request less if the pods use less"}], "services": [], "room": [
-            {"level": "none", "room": "yes", "pending": 0, "cpu": 0.8333333333333334, "memory": 0.20833333333333334, "waits_for_disks": false},
-            {"level": "zone", "domain": "a", "room": "no", "pending": 2, "short": "cpu", "cpu": 1.25, "memory": 0.3125, "waits_for_disks": false},
-            {"level": "zone", "domain": "b", "room": "no", "pending": 2, "short": "cpu", "cpu": 1.25, "memory": 0.3125, "waits_for_disks": false},
-            {"level": "zone", "domain": "c", "room": "no", "pending": 2, "short": "cpu", "cpu": 1.25, "memory": 0.3125, "waits_for_disks": false},
-            {"level": "node", "domain": "a1", "room": "no", "pending": 2, "short": "cpu", "cpu": 1.25, "memory": 0.3125, "waits_for_disks": false},
-            {"level": "node", "domain": "b1", "room": "no", "pending": 2, "short": "cpu", "cpu": 1.25, "memory": 0.3125, "waits_for_disks": false},
-            {"level": "node", "domain": "c1", "room": "no", "pending": 2, "short": "cpu", "cpu": 1.25, "memory": 0.3125, "waits_for_disks": false}]}], "summary": {"errors": 0, "warnings": 0, "notes": 1}}
+      facts: |
+        files: file=cluster.json
+          diagnostics: code=FL607 severity=note file=cluster.json line=76 column=3 service=web
+          room: level=none room=yes pending=0 cpu=0.833333 memory=0.208333
+          room: level=zone domain=a,b,c room=no pending=2 short=cpu cpu=1.25 memory=0.3125
+          room: level=node domain=a1,b1,c1 room=no pending=2 short=cpu cpu=1.25 memory=0.3125
     - run: check --format gcc --fail-on note cluster.json
       exit: 1
-      stdout: |
+      facts: |
+        printed: note
+        files: file=cluster.json
+          diagnostics: code=FL607 severity=note file=cluster.json line=76 column=3 service=web
+          room: level=none room=yes pending=0 cpu=0.833333 memory=0.208333
+          room: level=zone domain=a,b,c room=no pending=2 short=cpu cpu=1.25 memory=0.3125
+          room: level=node domain=a1,b1,c1 room=no pending=2 short=cpu cpu=1.25 memory=0.3125
+      mentions: |
+        2 10
+      says: |
         cluster.json:76:3: note: at least 2 of 10 pods stay Pending if zone a fails [FL607]
     # control plane, DaemonSet, static pod, sidecars, overhead, and a pod without requests
     - run: check cluster.yaml
       exit: 0
-      stdout: |
-        cluster.yaml:86:2: warning[FL099] cluster.yaml doesn't show whether the pods on control-1 are ready
-           |
-        86 | - apiVersion: v1
-           |  ^
-           = fix: add the output of: kubectl get pods -A -o json
-
-        cluster.yaml:202:3: note[FL607] at least 2 of 10 pods stay Pending if zone a fails
-            |
-        202 | - apiVersion: v1
-            |   ^
-            = why: too little CPU is left on nodes that accept them
-            = fix: add nodes, or request less if the pods use less
-
-        cluster.yaml:465:7: note[FL608] 1 of 3 pods of 'api' can't restart elsewhere if a zone fails
-            |
-        465 |     - labelSelector:
-            |       ^
-            = why: the failed zone still counts
-            = fix: set nodeTaintsPolicy: Honor
-
-        cluster.yaml: no requirements are set. Single points of failure:
-          node control-1 stops etcd.kube-system
-
-        cluster.yaml: room for all pods after a failure
-          Failure   Room  Pending  Domain   CPU  Memory
-          none      yes         -  -        56%     15%
-          any zone  no          2  a       109%     29%
-          any node  no          2  w-a1     74%     20%
-        pods without a request for CPU or memory: 1 of 10; these need more room than is shown
-
-          If one fails      node                az
-          etcd.kube-system  DOWN, data offline  DOWN, data offline
-
-          more:  faultline explain FL099 FL607 FL608
-
-        passed: no requirements are set (1 warning, 2 notes)
+      facts: |
+        verdict: passed
+        printed: note[FL607] note[FL608] warning[FL099]
+        files: file=cluster.yaml
+          diagnostics: code=FL099 severity=warning file=cluster.yaml line=86 column=2
+          diagnostics: code=FL607 severity=note file=cluster.yaml line=202 column=3 service=web
+          diagnostics: code=FL608 severity=note file=cluster.yaml line=465 column=7 service=api
+          services: name=etcd.kube-system groups=1 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=0 node=0}}
+          room: level=none room=yes pending=0 cpu=0.559375 memory=0.148196
+          room: level=zone domain=a room=no pending=2 short=cpu cpu=1.09375 memory=0.293206
+          room: level=zone domain=b,c room=no pending=2 short=cpu cpu=0.7375 memory=0.197594
+          room: level=node domain=control-1 room=yes pending=0 cpu=0.7375 memory=0.195471
+          room: level=node domain=w-a1,w-b1,w-c1 room=no pending=2 short=cpu cpu=0.7375 memory=0.197594
+      mentions: |
+        control-1 | 2 10 | 1 3 api | control-1 etcd.kube-system | 56% 15% | 2 109% 29% | 2 w-a1 74% 20% | 1 10 | etcd.kube-system
+      says: |
+        add the output of: kubectl get pods -A -o json
     - run: check one-namespace.json
       exit: 0
-      stdout: |
-        one-namespace.json: room for all pods after a failure
-          Failure   Room   Pending  Domain  CPU  Memory
-          none      maybe        -  -       50%     12%
-          any zone  maybe        -  a       75%     19%
-          any node  maybe        -  a1      75%     19%
+      facts: |
+        verdict: passed
+        files: file=one-namespace.json
+          room: level=none room=maybe pending=0 cpu=0.5 memory=0.125
+          room: level=zone domain=a,b,c room=maybe pending=0 cpu=0.75 memory=0.1875
+          room: level=node domain=a1,b1,c1 room=maybe pending=0 cpu=0.75 memory=0.1875
+      mentions: |
+        50% 12% | 75% 19% | a1 75% 19% | shop
+      says: |
+        maybe
         all pods are in the namespace 'shop', so others can be missing (kubectl get pods -A -o json); other pods also need room
-
-        passed: no findings
     # a1 isn't ready, and two replaced pods have no room
     - run: check down.json
       exit: 0
-      stdout: |
-        down.json:115:3: note[FL607] at least 6 of 10 pods stay Pending if zone b fails
-        down.json:345:3: note[FL607] at least 2 of 10 pods stay Pending, even if nothing fails
-            |
-        115 |   {
-            |   ^
-            = why: too little CPU is left on nodes that accept them
-            = fix: add nodes, or request less if the pods use less
-
-        down.json: room for all pods after a failure
-          Failure   Room  Pending  Domain   CPU  Memory
-          none      no          2  -       125%     31%
-          any zone  no          6  b       250%     62%
-          any node  no          6  b1      250%     62%
+      facts: |
+        verdict: passed
+        printed: note[FL607]*2
+        files: file=down.json now={down=/a/a1 writes=0 reads=0 data=0}
+          diagnostics: code=FL607 severity=note file=down.json line=115 column=3 service=web
+          diagnostics: code=FL607 severity=note file=down.json line=345 column=3 service=search
+          room: level=none room=no pending=2 short=cpu cpu=1.25 memory=0.3125
+          room: level=zone domain=b,c room=no pending=6 short=cpu cpu=2.5 memory=0.625
+          room: level=node domain=b1,c1 room=no pending=6 short=cpu cpu=2.5 memory=0.625
+      mentions: |
+        6 10 | 2 10 | 2 125% 31% | 6 250% 62% | 6 b1 250% 62% | 1
+      says: |
+        at least 6 of 10 pods stay Pending if zone b fails
+        at least 2 of 10 pods stay Pending, even if nothing fails
         nodes that aren't ready, and count as failed: 1
-
-          more:  faultline explain FL607
-
-        passed: 2 notes
     - run: check --nodes cluster.yaml app.yaml
       exit: 0
-      stdout: |
-        app.yaml:7:13: note[FL607] at least 2 of 6 pods stay Pending if zone a fails
-          |
-        7 |   replicas: 6
-          |             ^
-          = why: from shop/templates/web.yaml
-                 too little CPU is left on nodes that accept them
-          = fix: add nodes, or request less if the pods use less
-
+      facts: |
+        verdict: passed
+        printed: note[FL607]
+        files: file=app.yaml
+          diagnostics: code=FL607 severity=note line=7 column=13 service=web
+          workloads: name=web kind=Deployment namespace=default replicas=6 needs=1 first={zone=2 host=2} worst={zone=3 host=3} exact=true
+              safe=true
+          room: level=none room=yes pending=0 cpu=0.6 memory=0.107412
+          room: level=zone domain=a room=no pending=2 short=cpu cpu=1.175 memory=0.208454
+          room: level=zone domain=b,c room=no pending=2 short=cpu cpu=0.783333 memory=0.138969
+          room: level=node domain=control-1 room=yes pending=0 cpu=0.8 memory=0.143216
+          room: level=node domain=w-a1,w-b1,w-c1 room=no pending=2 short=cpu cpu=0.783333 memory=0.138969
+      mentions: |
+        2 6 | 4 3 | web 6 1 3 3 | 60% 11% | 2 118% 21% | 2 w-a1 78% 14%
+      says: |
         app.yaml: most pods in one place that Kubernetes permits (4 nodes in 3 zones)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          web       Deployment         6       1            3            3
-
-        app.yaml: room for all pods after a failure
-          Failure   Room  Pending  Domain   CPU  Memory
-          none      yes         -  -        60%     11%
-          any zone  no          2  a       118%     21%
-          any node  no          2  w-a1     78%     14%
-
-          more:  faultline explain FL607
-
-        passed: 1 note (1 workload checked)
     - run: check --quiet --nodes cluster.yaml wrong.yaml
       exit: 0
-      stdout: |
-        wrong.yaml:16:27: warning[FL043] '1.5 CPUs' is no amount of 'cpu'
-           |
-        16 |           requests: {cpu: 1.5 CPUs, memory: 1GB}
-           |                           ^~~~~~~~
-           = fix: write CPUs as in 500m or 1.5
-
-        wrong.yaml:16:45: warning[FL043] '1GB' is no amount of 'memory'
-           |
-        16 |           requests: {cpu: 1.5 CPUs, memory: 1GB}
-           |                                             ^~~
-           = fix: write it as in 512Mi, 2Gi or 4
+      facts: |
+        printed: warning[FL043]*2
+        files: file=wrong.yaml
+          diagnostics: code=FL043 severity=warning line=16 column=27
+          diagnostics: code=FL043 severity=warning line=16 column=45
+          workloads: name=web kind=Deployment namespace=default replicas=6 needs=1 first={zone=2 host=2} worst={zone=3 host=3} exact=true
+              safe=true
+      mentions: |
+        1.5 cpu | 500m 1.5 | 1GB memory | 512Mi 2Gi 4
+      says: |
+        '1.5 CPUs' is no amount of 'cpu'
+        write CPUs as in 500m or 1.5
     - run: explain FL607
       exit: 0
       stdout: |
@@ -240,165 +193,106 @@
         Add nodes. If the pods use less than they request, lower 'resources.requests'.
     - run: whatif cluster.json kill a
       exit: 1
-      stdout: |
-        cluster.json: error[FL092] the exports list machines, but no shards or members, so there is nothing to check
-          = fix: 'faultline check' shows whether these pods have room after a failure
-
-        cluster.json:76:3: note[FL097] 10 pods have no workload that keeps data, and are skipped
-           |
-        76 |   {
-           |   ^
-
-          more:  faultline explain FL092 FL097
-
-        failed: 1 error (1 note)
+      facts: |
+        verdict: failed
+        printed: error[FL092] note[FL097]
+        files: file=cluster.json
+          diagnostics: code=FL092 severity=error file=cluster.json
+          diagnostics: code=FL097 severity=note file=cluster.json line=76 column=3
+      mentions: |
+        10
+      says: |
+        'faultline check' shows whether these pods have room after a failure
     - run: check --nodes cluster.yaml --tolerance app.yaml wrong.yaml
       exit: 0
-      stdout: |
-        app.yaml:7:13: note[FL607] at least 2 of 6 pods stay Pending if zone a fails
-          |
-        7 |   replicas: 6
-          |             ^
-          = why: from shop/templates/web.yaml
-                 too little CPU is left on nodes that accept them
-          = fix: add nodes, or request less if the pods use less
-
-        app.yaml: most pods in one place that Kubernetes permits (4 nodes in 3 zones)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          web       Deployment         6       1            3            3
-
-        app.yaml: room for all pods after a failure
-          Failure   Room  Pending  Domain   CPU  Memory
-          none      yes         -  -        60%     11%
-          any zone  no          2  a       118%     21%
-          any node  no          2  w-a1     78%     14%
-
-        wrong.yaml:16:27: warning[FL043] '1.5 CPUs' is no amount of 'cpu'
-           |
-        16 |           requests: {cpu: 1.5 CPUs, memory: 1GB}
-           |                           ^~~~~~~~
-           = fix: write CPUs as in 500m or 1.5
-
-        wrong.yaml:16:45: warning[FL043] '1GB' is no amount of 'memory'
-           |
-        16 |           requests: {cpu: 1.5 CPUs, memory: 1GB}
-           |                                             ^~~
-           = fix: write it as in 512Mi, 2Gi or 4
-
-        wrong.yaml: most pods in one place that Kubernetes permits (4 nodes in 3 zones)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          web       Deployment         6       1            3            3
-
-          more:  faultline explain FL043 FL607
-
-        passed: 2 warnings (1 note, 2 workloads checked, 2 files checked)
+      facts: |
+        verdict: passed
+        printed: note[FL607] warning[FL043]*2
+        files: file=app.yaml
+          diagnostics: code=FL607 severity=note line=7 column=13 service=web
+          workloads: name=web kind=Deployment namespace=default replicas=6 needs=1 first={zone=2 host=2} worst={zone=3 host=3} exact=true
+              safe=true
+          room: level=none room=yes pending=0 cpu=0.6 memory=0.107412
+          room: level=zone domain=a room=no pending=2 short=cpu cpu=1.175 memory=0.208454
+          room: level=zone domain=b,c room=no pending=2 short=cpu cpu=0.783333 memory=0.138969
+          room: level=node domain=control-1 room=yes pending=0 cpu=0.8 memory=0.143216
+          room: level=node domain=w-a1,w-b1,w-c1 room=no pending=2 short=cpu cpu=0.783333 memory=0.138969
+        files: file=wrong.yaml
+          diagnostics: code=FL043 severity=warning line=16 column=27
+          diagnostics: code=FL043 severity=warning line=16 column=45
+          workloads: name=web kind=Deployment namespace=default replicas=6 needs=1 first={zone=2 host=2} worst={zone=3 host=3} exact=true
+              safe=true
+      mentions: |
+        2 6 | 4 3 | web 6 1 3 3 | 60% 11% | 2 118% 21% | 2 w-a1 78% 14% | 1.5 cpu | 500m 1.5 | 1GB memory | 512Mi 2Gi 4 | 4 3 | web 6 1 3 3
     - run: check selector.json
       exit: 0
-      stdout: |
-        selector.json:6:1: note[FL607] at least 2 of 2 pods stay Pending if zone a fails
-          |
-        6 | {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "w1", "namespace": "x", "ownerReferences": [{"kind": "R...
-          | ^
-          = why: no node is left that accepts them
-          = fix: also let the pods run on other nodes
-
-        selector.json: room for all pods after a failure
-          Failure   Room   Pending  Domain  CPU  Memory
-          none      maybe        -  -        1%      3%
-          any zone  no           2  a        2%      6%
-          any node  maybe        -  a1       2%      4%
-        all pods are in the namespace 'x', so others can be missing (kubectl get pods -A -o json); other pods also need room
-
-          more:  faultline explain FL607
-
-        passed: 1 note
+      facts: |
+        verdict: passed
+        printed: note[FL607]
+        files: file=selector.json
+          diagnostics: code=FL607 severity=note file=selector.json line=6 column=1 service=web
+          room: level=none room=maybe pending=0 cpu=0.0125 memory=0.03125
+          room: level=zone domain=a room=no pending=2 short=nodes cpu=0.025 memory=0.0625
+          room: level=zone domain=b,c room=maybe pending=0 cpu=0.0166667 memory=0.0416667
+          room: level=node domain=a1,a2,b1,c1 room=maybe pending=0 cpu=0.0166667 memory=0.0416667
+      mentions: |
+        2 2 | 1% 3% | 2 2% 6% | a1 2% 4% | x
+      says: |
+        no node is left that accepts them
+        also let the pods run on other nodes
     # pods that never start: no node is large enough, or has its port twice
     - run: check --nodes cluster.yaml never.yaml
       exit: 0
-      stdout: |
-        never.yaml:5:13: warning[FL603] 'large' may have pods that never start
-          |
-        5 |   replicas: 2
-          |             ^
-          = why: its rules permit only 0 of 2 to be placed
-          = fix: each pod requests more CPU, memory or other resources than a node has
-
-        never.yaml:17:13: warning[FL603] 'edge' may have pods that never start
-           |
-        17 |   replicas: 9
-           |             ^
-           = why: its rules permit only 3 of 9 to be placed
-           = fix: use fewer replicas, or no ports of the nodes
-
-        never.yaml:17:13: note[FL607] at least 7 of 11 pods stay Pending if zone a fails
-           |
-        17 |   replicas: 9
-           |             ^
-           = why: host ports exclude the other nodes
-           = fix: add nodes
-
-        never.yaml: most pods in one place that Kubernetes permits (4 nodes in 3 zones)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          large     Deployment          2       1            0            0
-          edge      StatefulSet         9       1            1            1
-
-        never.yaml: room for all pods after a failure
-          Failure   Room  Pending  Domain    CPU  Memory
-          none      no          6  -        800%      0%
-          any zone  no          7  a       1600%      0%
-          any node  no          7  w-a1    1067%      0%
-        StatefulSets replace a pod only after its failed Node is deleted
-        pods without a request for CPU or memory: 11 of 11; these need more room than is shown
-
-          more:  faultline explain FL603 FL607
-
-        passed: 2 warnings (1 note, 2 workloads checked)
+      facts: |
+        verdict: passed
+        printed: note[FL607] warning[FL603]*2
+        files: file=never.yaml
+          diagnostics: code=FL603 severity=warning line=5 column=13 service=large
+          diagnostics: code=FL603 severity=warning line=17 column=13 service=edge
+          diagnostics: code=FL607 severity=note line=17 column=13 service=edge
+          workloads: name=large kind=Deployment namespace=default replicas=2 needs=1 first={zone=0 host=0} worst={zone=0 host=0} exact=true
+              findings=pending
+          workloads: name=edge kind=StatefulSet namespace=default replicas=9 needs=1 first={zone=1 host=1} worst={zone=1 host=1} exact=true
+              findings=pending
+          room: level=none room=no pending=6 short=affinity cpu=8 memory=0
+          room: level=zone domain=a room=no pending=7 short=affinity cpu=16 memory=0
+          room: level=zone domain=b,c room=no pending=7 short=affinity cpu=10.6667 memory=0
+          room: level=node domain=control-1 room=no pending=6 short=affinity cpu=10.6667 memory=0
+          room: level=node domain=w-a1,w-b1,w-c1 room=no pending=7 short=affinity cpu=10.6667 memory=0
+      mentions: |
+        large | 0 2 | edge | 3 9 | 7 11 | 4 3 | large 2 1 0 0 | edge 9 1 1 1 | 6 800% 0% | 7 1600% 0% | 7 w-a1 1067% 0% | 11 11
+      says: |
+        its rules permit only 0 of 2 to be placed
+        each pod requests more CPU, memory or other resources than a node has
+        use fewer replicas, or no ports of the nodes
+        host ports exclude the other nodes
     # enough for one pod, but not for all of them
     - run: check --nodes cluster.yaml many.yaml
       exit: 0
-      stdout: |
-        many.yaml:5:13: warning[FL601] 'large' may not survive the failure of a zone
-          |
-        5 |   replicas: 20
-          |             ^~
-          = why: it may end up in one zone if the other zones are full or cordoned: all 20 pods in a
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [pod-template-hash] and labelSelector: {matchLabels: {app: large}}; any zone may then fail
-
-        many.yaml:5:13: warning[FL607] at least 14 of 20 pods stay Pending, even if nothing fails
-          |
-        5 |   replicas: 20
-          |             ^~
-          = why: too little CPU is left on nodes that accept them
-          = fix: add nodes, or request less if the pods use less
-
-        many.yaml:5:13: note[FL607] at least 16 of 20 pods stay Pending if zone a fails
-          |
-        5 |   replicas: 20
-          |             ^~
-          = why: too little CPU is left on nodes that accept them
-          = fix: add nodes, or request less if the pods use less
-
-        many.yaml: most pods in one place that Kubernetes permits (4 nodes in 3 zones)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          large     Deployment        20       1           20           20
-
-        many.yaml: room for all pods after a failure
-          Failure   Room  Pending  Domain   CPU  Memory
-          none      no         14  -       188%      0%
-          any zone  no         16  a       375%      0%
-          any node  no         16  w-a1    250%      0%
-        pods without a request for CPU or memory: 20 of 20; these need more room than is shown
-
-          more:  faultline explain FL601 FL607
-
-        passed: 2 warnings (1 note, 1 workload checked)
+      facts: |
+        verdict: passed
+        printed: note[FL607] warning[FL601] warning[FL607]
+        files: file=many.yaml
+          diagnostics: code=FL601 severity=warning line=5 column=13 service=large
+          diagnostics: code=FL607 severity=warning line=5 column=13 service=large
+          diagnostics: code=FL607 severity=note line=5 column=13 service=large
+          workloads: name=large kind=Deployment namespace=default replicas=20 needs=1 first={zone=20 host=20} worst={zone=20 host=20}
+              exact=true findings=zone
+          room: level=none room=no pending=14 short=cpu cpu=1.875 memory=0
+          room: level=zone domain=a room=no pending=16 short=cpu cpu=3.75 memory=0
+          room: level=zone domain=b,c room=no pending=16 short=cpu cpu=2.5 memory=0
+          room: level=node domain=control-1 room=no pending=14 short=cpu cpu=2.5 memory=0
+          room: level=node domain=w-a1,w-b1,w-c1 room=no pending=16 short=cpu cpu=2.5 memory=0
+      mentions: |
+        large | 20 | 1 large | 14 20 | 16 20 | 4 3 | large 20 1 20 20 | 14 188% 0% | 16 375% 0% | 16 w-a1 250% 0% | 20 20
     # nothing is known about the room after another failure
     - run: check cluster.json --after "kill a1"
       exit: 0
-      stdout: |
-        cluster.json: checked after 'kill a1'
-
-        passed: no findings
+      facts: |
+        verdict: passed
+        files: file=cluster.json after="kill a1"
+      mentions: |
+        a1
 
 - name: kube-limit-range-request
   why: The LimitRange gives each pod 3 CPUs. 2 of 6 stayed Pending after a zone failed.

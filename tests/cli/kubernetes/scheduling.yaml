@@ -3,28 +3,18 @@
   fixture: manifests-unknown-label
   run: check --quiet input.yaml
   exit: 1
-  stdout: |
-    input.yaml:6:13: error[FL601] 'e' may not survive the failure of a zone
-      |
-    6 |   replicas: 3
-      |             ^
-      = why: it may end up in one zone if the other zones are full or cordoned: e-0, e-1 and e-2 all in zone-1
-             it loses its data, which is on no persistent volume
-      = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app: e}}; any zone may then fail
-
-    input.yaml:4:18: note[FL605] 'e' has rules for unknown labels of nodes
-      |
-    4 | metadata: {name: e, annotations: {}}
-      |                  ^
-      = why: its rules for kubernetes.io/rack are taken to permit all nodes
-      = fix: use the nodes of your cluster: kubectl get nodes -o json > nodes.json, and --nodes nodes.json
-
-    input.yaml:4:18: note[FL610] 'e' has no disruption budget in these files
-      |
-    4 | metadata: {name: e, annotations: {}}
-      |                  ^
-      = why: drains may evict all 3 members at once; it needs 2
-      = fix: add a PodDisruptionBudget with maxUnavailable: 1 and selector: {matchLabels: {app: e}}
+  facts: |
+    printed: error[FL601] note[FL605] note[FL610]
+    files: file=input.yaml
+      diagnostics: code=FL605 severity=note line=4 column=18 service=e
+      diagnostics: code=FL610 severity=note line=4 column=18 service=e
+      diagnostics: code=FL601 severity=error line=6 column=13 service=e
+      workloads: name=e kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+          exact=true findings=zone
+  mentions: |
+    e | e-0 e-1 e-2 zone-1 | 1 3 e | e | e | 3 2 | 1 e
+  says: |
+    its rules for kubernetes.io/rack are taken to permit all nodes
 
 - name: node-grace-1
   why: >-

@@ -3,25 +3,27 @@
   steps:
     - run: check --nodes 3x3 web.yaml
       exit: 0
-      stdout: |
-        web.yaml:12:9: note[FL608] 1 of 3 pods of 'web' can't restart elsewhere if a zone fails
-           |
-        12 |       - maxSkew: 1
-           |         ^
-           = why: the failed zone still counts
-           = fix: set nodeTaintsPolicy: Honor
-
-        web.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes)
-          Workload  Kind        Replicas  Needed  In one zone  On one node
-          web       Deployment         3       1            2            2
-
-          more:  faultline explain FL608
-
+      facts: |
+        verdict: passed
+        printed: note[FL608]
+        files: file=web.yaml
+          diagnostics: code=FL608 severity=note line=12 column=9 service=web
+          workloads: name=web kind=Deployment namespace=default replicas=3 needs=1 first={zone=1 host=1} worst={zone=2 host=2} exact=true
+              safe=true
+      mentions: |
+        1 3 web | 3 3 | web 3 1 2 2
+      says: |
         passed: 1 note (1 workload checked)
     - run: check --format gcc web.yaml
       exit: 0
-      stdout: |
-        web.yaml:12:9: note: 1 of 3 pods of 'web' can't restart elsewhere if a zone fails [FL608]
+      facts: |
+        printed: note
+        files: file=web.yaml
+          diagnostics: code=FL608 severity=note line=12 column=9 service=web
+          workloads: name=web kind=Deployment namespace=default replicas=3 needs=1 first={zone=1 host=1} worst={zone=2 host=2} exact=true
+              safe=true
+      mentions: |
+        1 3 web
     - run: check --fail-on note --format sarif web.yaml
       exit: 1
       stdout: |

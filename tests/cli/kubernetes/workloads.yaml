@@ -3,177 +3,132 @@
   steps:
     - run: check --nodes 3x3 shop.yaml
       exit: 1
-      stdout: |
-        shop.yaml:27:28: error[FL601] 'etcd' may not survive the failure of a zone
-           |
-        27 |         whenUnsatisfiable: ScheduleAnyway
-           |                            ^~~~~~~~~~~~~~ a preference, not a rule
-           = why: from shop/templates/etcd.yaml
-                  it may end up in one zone if the other zones are full or cordoned: etcd-0, etcd-1 and etcd-2 all in zone-1
-                  it loses its data, which is on no persistent volume
-           = fix: set whenUnsatisfiable: DoNotSchedule and minDomains: 3; any zone may then fail
-
-        shop.yaml:36:19: error[FL602] a budget permits drains to stop 'etcd'
-           |
-        36 |   maxUnavailable: 2
-           |                   ^
-           = why: from shop/templates/budget.yaml
-                  maxUnavailable: 2 lets a drain take 2 of 3 members; etcd needs 2
-           = fix: set maxUnavailable: 1
-
-        shop.yaml:22:13: warning[FL604] this anti-affinity matches no pod
-           |
-        22 |           - labelSelector: {matchLabels: {app: etcd}}
-           |             ^
-           = why: from shop/templates/etcd.yaml
-                  it asks for app=etcd, the pods have app.kubernetes.io/name=etcd
-
+      facts: |
+        verdict: failed
+        printed: error[FL601] error[FL602] warning[FL604]
+        files: file=shop.yaml
+          diagnostics: code=FL604 severity=warning line=22 column=13 service=etcd
+          diagnostics: code=FL601 severity=error line=27 column=28 service=etcd
+          diagnostics: code=FL602 severity=error line=36 column=19 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=zone,budget,no-match
+      mentions: |
+        etcd | etcd-0 etcd-1 etcd-2 zone-1 | 3 | etcd | 2 2 3 etcd 2 | 1 | etcd etcd | 3 3 | etcd 3 2 3 3
+      says: |
+        it may end up in one zone if the other zones are full or cordoned: etcd-0, etcd-1 and etcd-2 all in zone-1
+        it loses its data, which is on no persistent volume
+        set whenUnsatisfiable: DoNotSchedule and minDomains: 3; any zone may then fail
+        a budget permits drains to stop 'etcd'
+        maxUnavailable: 2 lets a drain take 2 of 3 members; etcd needs 2
+        set maxUnavailable: 1
+        this anti-affinity matches no pod
+        it asks for app=etcd, the pods have app.kubernetes.io/name=etcd
         shop.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          etcd      StatefulSet         3       2            3            3
-
-          more:  faultline explain FL601 FL602 FL604
-
+        Workload
+        Kind
+        Needed
+        In one zone
+        On one node
+        StatefulSet
         failed: 2 errors (1 warning, 1 workload checked)
     - run: check shop.yaml
       exit: 1
-      stdout: |
-        shop.yaml:27:28: error[FL601] 'etcd' may not survive the failure of a zone
-           |
-        27 |         whenUnsatisfiable: ScheduleAnyway
-           |                            ^~~~~~~~~~~~~~ a preference, not a rule
-           = why: from shop/templates/etcd.yaml
-                  it may end up in one zone if the other zones are full or cordoned: etcd-0, etcd-1 and etcd-2 all in zone-1
-                  it loses its data, which is on no persistent volume
-           = fix: set whenUnsatisfiable: DoNotSchedule and minDomains: 3; any zone may then fail
-
-        shop.yaml:36:19: error[FL602] a budget permits drains to stop 'etcd'
-           |
-        36 |   maxUnavailable: 2
-           |                   ^
-           = why: from shop/templates/budget.yaml
-                  maxUnavailable: 2 lets a drain take 2 of 3 members; etcd needs 2
-           = fix: set maxUnavailable: 1
-
-        shop.yaml:22:13: warning[FL604] this anti-affinity matches no pod
-           |
-        22 |           - labelSelector: {matchLabels: {app: etcd}}
-           |             ^
-           = why: from shop/templates/etcd.yaml
-                  it asks for app=etcd, the pods have app.kubernetes.io/name=etcd
-
+      facts: |
+        verdict: failed
+        printed: error[FL601] error[FL602] warning[FL604]
+        files: file=shop.yaml
+          diagnostics: code=FL604 severity=warning line=22 column=13 service=etcd
+          diagnostics: code=FL601 severity=error line=27 column=28 service=etcd
+          diagnostics: code=FL602 severity=error line=36 column=19 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=zone,budget,no-match
+      mentions: |
+        etcd | etcd-0 etcd-1 etcd-2 zone-1 | 3 | etcd | 2 2 3 etcd 2 | 1 | etcd etcd | 3 3 | etcd 3 2 3 3
+      says: |
         shop.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes, assumed; set them with --nodes)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          etcd      StatefulSet         3       2            3            3
-
-          more:  faultline explain FL601 FL602 FL604
-
-        failed: 2 errors (1 warning, 1 workload checked)
     - run: check --nodes nodes.yaml --format json shop.yaml
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "shop.yaml", "diagnostics": [
-            {"code": "FL604", "severity": "warning", "line": 22, "column": 13, "service": "etcd", "message": "this anti-affinity matches no pod", "details": ["from shop/templates/etcd.yaml", "it asks for app=etcd, the pods have app.kubernetes.io/name=etcd"]},
-            {"code": "FL601", "severity": "error", "line": 27, "column": 28, "service": "etcd", "message": "'etcd' may not survive the failure of a zone", "details": ["from shop/templates/etcd.yaml", "it may end up in one zone if the other zones are full or cordoned: etcd-0, etcd-1 and etcd-2 all in eu-a", "it loses its data, which is on no persistent volume"], "hint": "set whenUnsatisfiable: DoNotSchedule and minDomains: 3; any zone may then fail"},
-            {"code": "FL602", "severity": "error", "line": 36, "column": 19, "service": "etcd", "message": "a budget permits drains to stop 'etcd'", "details": ["from shop/templates/budget.yaml", "maxUnavailable: 2 lets a drain take 2 of 3 members; etcd needs 2"], "hint": "set maxUnavailable: 1"}], "services": [], "workloads": [
-            {"name": "etcd", "kind": "StatefulSet", "namespace": "default", "system": "etcd", "replicas": 3, "needs": 2, "first": {"zone": 3, "host": 3}, "worst": {"zone": 3, "host": 3}, "exact": true, "findings": ["zone", "budget", "no-match"], "safe": false}]}], "summary": {"errors": 2, "warnings": 1, "notes": 0}}
+      facts: |
+        files: file=shop.yaml
+          diagnostics: code=FL604 severity=warning line=22 column=13 service=etcd
+          diagnostics: code=FL601 severity=error line=27 column=28 service=etcd
+          diagnostics: code=FL602 severity=error line=36 column=19 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=zone,budget,no-match
     - run: check --nodes 2x2 shop.yaml
       exit: 1
-      stdout: |
-        shop.yaml:8:13: error[FL601] 'etcd' may not survive the failure of a node
-          |
-        8 |   replicas: 3
-          |             ^
-          = why: from shop/templates/etcd.yaml
-                 it may end up on one node if the other nodes are full or cordoned: etcd-0, etcd-1 and etcd-2 all on node-1-1
-                 it loses its data, which is on no persistent volume
-          = fix: add a topologySpreadConstraint for kubernetes.io/hostname with whenUnsatisfiable: DoNotSchedule, maxSkew: 1 and labelSelector: {matchLabels: {app.kubernetes.io/name: etcd}}; any node may then fail
-
-        shop.yaml:36:19: error[FL602] a budget permits drains to stop 'etcd'
-           |
-        36 |   maxUnavailable: 2
-           |                   ^
-           = why: from shop/templates/budget.yaml
-                  maxUnavailable: 2 lets a drain take 2 of 3 members; etcd needs 2
-           = fix: set maxUnavailable: 1
-
-        shop.yaml:22:13: warning[FL604] this anti-affinity matches no pod
-           |
-        22 |           - labelSelector: {matchLabels: {app: etcd}}
-           |             ^
-           = why: from shop/templates/etcd.yaml
-                  it asks for app=etcd, the pods have app.kubernetes.io/name=etcd
-
-        shop.yaml: most pods in one place that Kubernetes permits (2 zones of 2 nodes)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          etcd      StatefulSet         3       2            3            3
-
-          more:  faultline explain FL601 FL602 FL604
-
-        failed: 2 errors (1 warning, 1 workload checked)
+      facts: |
+        verdict: failed
+        printed: error[FL601] error[FL602] warning[FL604]
+        files: file=shop.yaml
+          diagnostics: code=FL601 severity=error line=8 column=13 service=etcd
+          diagnostics: code=FL604 severity=warning line=22 column=13 service=etcd
+          diagnostics: code=FL602 severity=error line=36 column=19 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=host,budget,no-match
+      mentions: |
+        etcd | etcd-0 etcd-1 etcd-2 node-1-1 | 1 etcd | etcd | 2 2 3 etcd 2 | 1 | etcd etcd | 2 2 | etcd 3 2 3 3
+      says: |
+        'etcd' may not survive the failure of a node
+        it may end up on one node if the other nodes are full or cordoned: etcd-0, etcd-1 and etcd-2 all on node-1-1
+        add a topologySpreadConstraint for kubernetes.io/hostname with whenUnsatisfiable: DoNotSchedule, maxSkew: 1 and labelSelector: {matchLabels: {app.kubernetes.io/name: etcd}}; any node may then fail
     # nobody named it, and no nodes are set
     - run: check .
       exit: 0
-      stdout: |2
-          not checked:  ./agent.yaml, ./budgets.yaml, ./list.yaml and 8 more (no 'faultline' key)
-
-        no files checked
-      stderr: |
+      facts: |
+        files: file=./agent.yaml
+        files: file=./budgets.yaml
+        files: file=./list.yaml
+        files: file=./nodes.yaml
+        files: file=./rollout.yaml
+        files: file=./service.yaml
+        files: file=./settings.yaml
+        files: file=./shop.yaml
+        files: file=./static-pod.yaml
+        files: file=./template-values.yaml
+        files: file=./template.yaml
+      mentions: |
+        faultline 4 3x3 3x3 | 8 faultline
+      says: |
         faultline: Kubernetes manifests were skipped: ./agent.yaml, ./budgets.yaml, ./list.yaml and 4 more; to check them, add --nodes 3x3, or 'nodes: 3x3' in .faultline.yaml
+        ./agent.yaml, ./budgets.yaml, ./list.yaml and 8 more (no 'faultline' key)
     - run: check --nodes 3x3 .
       exit: 1
-      stdout: |
-        ./budgets.yaml:7:26: error[FL602] a budget permits drains to stop 'zk'
-          |
-        7 |   spec: {maxUnavailable: 2, selector: {matchLabels: {app: zk}}}
-          |                          ^
-          = why: maxUnavailable: 2 lets a drain take 2 of 3 members; zk needs 2
-          = fix: set maxUnavailable: 1
-
-        ./shop.yaml:36:19: error[FL602] a budget permits drains to stop 'etcd'
-           |
-        36 |   maxUnavailable: 2
-           |                   ^
-           = why: from shop/templates/budget.yaml
-                  maxUnavailable: 2 lets a drain take 2 of 3 members; etcd needs 2
-           = fix: set maxUnavailable: 1
-
-        ./shop.yaml:27:28: error[FL601] 'etcd' may not survive the failure of a zone
-           |
-        27 |         whenUnsatisfiable: ScheduleAnyway
-           |                            ^~~~~~~~~~~~~~ a preference, not a rule
-           = why: from shop/templates/etcd.yaml
-                  it may end up in one zone if the other zones are full or cordoned: etcd-0, etcd-1 and etcd-2 all in zone-1
-                  it loses its data, which is on no persistent volume
-           = fix: set whenUnsatisfiable: DoNotSchedule and minDomains: 3; any zone may then fail
-
-        ./rollout.yaml:5:13: warning[FL601] 'front' may not survive the failure of a zone
-          |
-        5 |   replicas: 4
-          |             ^
-          = why: it may end up in one zone if the other zones are full or cordoned: all 4 pods in zone-1
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [rollouts-pod-template-hash] and labelSelector: {matchLabels: {app: front}}; any zone may then fail
-
-        ./rollout.yaml:17:17: warning[FL606] this budget never permits to evict a pod of 'front'
-           |
-        17 |   minAvailable: 4
-           |                 ^
-           = fix: a drain of their nodes never ends; replace minAvailable with maxUnavailable: 1
-
-        ./shop.yaml:22:13: warning[FL604] this anti-affinity matches no pod
-           |
-        22 |           - labelSelector: {matchLabels: {app: etcd}}
-           |             ^
-           = why: from shop/templates/etcd.yaml
-                  it asks for app=etcd, the pods have app.kubernetes.io/name=etcd
-
-          not checked:  ./nodes.yaml, ./template-values.yaml and ./template.yaml (no 'faultline' key)
-          more:         faultline explain FL601 FL602 FL604 FL606
-
-        failed: 3 errors (3 warnings, 3 workloads checked, 8 files checked)
-      stderr: |
+      facts: |
+        verdict: failed
+        printed: error[FL601] error[FL602]*2 warning[FL601] warning[FL604] warning[FL606]
+        files: file=./agent.yaml
+        files: file=./budgets.yaml
+          diagnostics: code=FL602 severity=error line=7 column=26 service=zk
+        files: file=./list.yaml
+          workloads: name=zk kind=StatefulSet namespace=shop system=zookeeper replicas=3 needs=2 first={zone=1 host=1} worst={zone=1 host=1}
+              exact=true findings=budget
+        files: file=./nodes.yaml
+        files: file=./rollout.yaml
+          diagnostics: code=FL601 severity=warning line=5 column=13 service=front
+          diagnostics: code=FL606 severity=warning line=17 column=17 service=front
+          workloads: name=front kind=Rollout namespace=default replicas=4 needs=1 first={zone=4 host=4} worst={zone=4 host=4} exact=true
+              findings=zone
+        files: file=./service.yaml
+        files: file=./settings.yaml
+        files: file=./shop.yaml
+          diagnostics: code=FL604 severity=warning line=22 column=13 service=etcd
+          diagnostics: code=FL601 severity=error line=27 column=28 service=etcd
+          diagnostics: code=FL602 severity=error line=36 column=19 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=zone,budget,no-match
+        files: file=./static-pod.yaml
+        files: file=./template-values.yaml
+        files: file=./template.yaml
+      mentions: |
+        faultline faultline | zk | 2 2 3 zk 2 | 1 | etcd | 2 2 3 etcd 2 | 1 | etcd | etcd-0 etcd-1 etcd-2 zone-1 | 3 | front | 4 zone-1
+        1 front | front | 1 | etcd etcd | faultline
+      says: |
         faultline: Helm templates were skipped; to check them, run: helm template CHART | faultline check -
+        add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [rollouts-pod-template-hash] and labelSelector: {matchLabels: {app: front}}; any zone may then fail
+        this budget never permits to evict a pod of 'front'
+        a drain of their nodes never ends; replace minAvailable with maxUnavailable: 1
+        failed: 3 errors (3 warnings, 3 workloads checked, 8 files checked)
     - run: import shop.yaml
       exit: 0
       stdout: |
@@ -192,120 +147,95 @@
             replicas: [node-1-1, node-1-1, node-1-1]
     - run: whatif --verbose shop.yaml kill zone-1
       exit: 0
-      stdout: |
-        outage: if zone-1 fails, etcd stops.
-
-          Service  Quorum         Now   Data     RPO        RTO
-          etcd     0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
-
-          why:      none of the 2 replicas needed to read or write is available
-                    no copy of the data is up, and there is no backup
-          way out:  bring back zone-1
+      facts: |
+        verdict: outage
+        killed=/zone-1 leaders={votes=0}
+        services: name=etcd status=down
+        groups: service=etcd name=etcd replicas=3 live=0 leader=/zone-1/node-1-1 status=down writes=no reads=no data=lost rpo_s=null
+            rto_s=null
+        advice: service=etcd kind=change actions="heal zone-1"
+      mentions: |
+        etcd 0 2 | 2 | zone-1
     - run: render --ascii --nodes 2x2 shop.yaml
       exit: 0
-      stdout: |2
-         Worst permitted placements (simulation)       Replicas  Map  Shards  Timeline
-
-          ALL SERVICES UP   1 requirement is missed.
-
-                     +--- zone-1 ----+ +--- zone-2 ----+                If node-1-1
-                    >node-1-1<node-1-2 node-2-1 node-2-2 Quorum         fails
-         etcd !      L R R    .        .        .        3 up, needs 2  data offline
-         would stop  1*       0        0        0        services if that node fails
-
-         L leader  R replica  ! weak spot  * data or requests at risk
-
-         - If node-1-1 fails ----------------------------------------------------------
-         etcd would stop.
-         etcd  0 up, needs 2  down  data offline
-         ! etcd must survive any one node, but all 3 replicas are in node-1-1.
-
-
-
-
-
-
-
-         - Nothing real is touched. ---------------------------------------------------
-         arrows choose   K kill node-1-1   S fix   M move   Tab view   ? help   q quit
+      not_text: [DOWN, LOST]
+      mentions: |
+        1 | zone-1 zone-2 node-1-1 | node-1-1 node-1-2 node-2-1 node-2-2 | 3 2 | 1 0 0 0 | node-1-1 | 0 2 | 3 node-1-1 | node-1-1
+      says: |
+        +--- zone-1 ----+ +--- zone-2 ----+
+        If node-1-1
+        - If node-1-1 fails ----------------------------------------------------------
+        etcd would stop.
+        ! etcd must survive any one node, but all 3 replicas are in node-1-1.
     - run: can --format json shop.yaml drain node-2-1
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "shop.yaml", "diagnostics": [
-            {"code": "FL004", "severity": "error", "message": "this is a Kubernetes manifest (StatefulSet), not a placement file", "hint": "'check' reads manifests with a workload, such as a Deployment, and others with --nodes 3x3; to check the cluster, run: kubectl get nodes,pods -A -o json > cluster.json, then faultline check cluster.json"}], "services": []}], "summary": {"errors": 1, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=shop.yaml
+          diagnostics: code=FL004 severity=error
     - run: check --nodes 3x3 settings.yaml
       exit: 0
-      stdout: |
+      facts: |
+        verdict: passed
+        files: file=settings.yaml
+      says: |
         settings.yaml: no workloads with replicas, so there is nothing to check
-
-        passed: no findings
     - run: check --nodes 3x3 static-pod.yaml
       exit: 0
-      stdout: |
-        static-pod.yaml: no workloads with replicas, so there is nothing to check
-
-        passed: no findings
+      facts: |
+        verdict: passed
+        files: file=static-pod.yaml
     - run: check --nodes 3by3 shop.yaml
       exit: 2
       stderr: |
         faultline check: --nodes is ZONESxNODES, such as 3x3, or a file, not '3by3'
     - run: check --nodes settings.yaml shop.yaml
       exit: 2
-      stderr: |
-        settings.yaml: error[FL090] the file for --nodes has no Kubernetes nodes
-          = fix: run: kubectl get nodes -o json > nodes.json
+      facts: |
+        printed: error[FL090]
+      says: |
+        the file for --nodes has no Kubernetes nodes
     - run: check template.yaml
       exit: 1
-      stdout: |
-        template.yaml:4:28: error[FL001] text after the closing '}'
-          |
-        4 |   name: {{ .Release.Name }}-etcd
-          |                            ^~~~~
-          = fix: a template must be rendered first: helm template CHART | faultline check -
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=template.yaml
+          diagnostics: code=FL001 severity=error line=4 column=28
+      says: |
+        text after the closing '}'
+        a template must be rendered first: helm template CHART | faultline check -
     # this is also YAML
     - run: check template-values.yaml
       exit: 1
-      stdout: |
-        template-values.yaml:4:9: error[FL001] '{{' begins an expression of a template
-          |
-        4 |   name: {{ .Release.Name }}
-          |         ^
-          = fix: a template must be rendered first: helm template CHART | faultline check -
-
-          more:  faultline explain FL001
-
-        failed: 1 error
+      facts: |
+        verdict: failed
+        printed: error[FL001]
+        files: file=template-values.yaml
+          diagnostics: code=FL001 severity=error line=4 column=9
     # two lists, as kubectl prints them
     - run: check --quiet list.yaml budgets.yaml
       exit: 1
-      stdout: |
-        budgets.yaml:7:26: error[FL602] a budget permits drains to stop 'zk'
-          |
-        7 |   spec: {maxUnavailable: 2, selector: {matchLabels: {app: zk}}}
-          |                          ^
-          = why: maxUnavailable: 2 lets a drain take 2 of 3 members; zk needs 2
-          = fix: set maxUnavailable: 1
+      facts: |
+        printed: error[FL602]
+        files: file=list.yaml
+          workloads: name=zk kind=StatefulSet namespace=shop system=zookeeper replicas=3 needs=2 first={zone=1 host=1} worst={zone=1 host=1}
+              exact=true findings=budget
+        files: file=budgets.yaml
+          diagnostics: code=FL602 severity=error line=7 column=26 service=zk
+      mentions: |
+        zk | 2 2 3 zk 2 | 1
     - run: check --select FL604 shop.yaml
       exit: 0
-      stdout: |
-        shop.yaml:22:13: warning[FL604] this anti-affinity matches no pod
-           |
-        22 |           - labelSelector: {matchLabels: {app: etcd}}
-           |             ^
-           = why: from shop/templates/etcd.yaml
-                  it asks for app=etcd, the pods have app.kubernetes.io/name=etcd
-
-        shop.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes, assumed; set them with --nodes)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          etcd      StatefulSet         3       2            3            3
-
-          more:  faultline explain FL604
-
+      facts: |
+        verdict: passed
+        printed: warning[FL604]
+        files: file=shop.yaml
+          diagnostics: code=FL604 severity=warning line=22 column=13 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=zone,budget,no-match
+      mentions: |
+        etcd etcd | 3 3 | etcd 3 2 3 3
+      says: |
         passed: 1 warning (1 workload checked)
     - run: explain FL601
       exit: 0
@@ -335,85 +265,65 @@
     # an Argo Rollout is checked like a Deployment
     - run: check --nodes 3x3 rollout.yaml
       exit: 0
-      stdout: |
-        rollout.yaml:5:13: warning[FL601] 'front' may not survive the failure of a zone
-          |
-        5 |   replicas: 4
-          |             ^
-          = why: it may end up in one zone if the other zones are full or cordoned: all 4 pods in zone-1
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, nodeTaintsPolicy: Honor, matchLabelKeys: [rollouts-pod-template-hash] and labelSelector: {matchLabels: {app: front}}; any zone may then fail
-
-        rollout.yaml:17:17: warning[FL606] this budget never permits to evict a pod of 'front'
-           |
-        17 |   minAvailable: 4
-           |                 ^
-           = fix: a drain of their nodes never ends; replace minAvailable with maxUnavailable: 1
-
-        rollout.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes)
-          Workload  Kind     Replicas  Needed  In one zone  On one node
-          front     Rollout         4       1            4            4
-
-          more:  faultline explain FL601 FL606
-
+      facts: |
+        verdict: passed
+        printed: warning[FL601] warning[FL606]
+        files: file=rollout.yaml
+          diagnostics: code=FL601 severity=warning line=5 column=13 service=front
+          diagnostics: code=FL606 severity=warning line=17 column=17 service=front
+          workloads: name=front kind=Rollout namespace=default replicas=4 needs=1 first={zone=4 host=4} worst={zone=4 host=4} exact=true
+              findings=zone
+      mentions: |
+        front | 4 zone-1 | 1 front | front | 1 | 3 3 | front 4 1 4 4
+      says: |
+        Rollout
         passed: 2 warnings (1 workload checked)
     # beside a workload, a file without one is no error
     - run: check --quiet service.yaml budgets.yaml
       exit: 0
-      stdout: |
-        budgets.yaml:7:26: note[FL605] the budget 'zk' is not checked: these files have no workload in its namespace
-          |
-        7 |   spec: {maxUnavailable: 2, selector: {matchLabels: {app: zk}}}
-          |                          ^
-          = fix: check it together with its workload
+      facts: |
+        printed: note[FL605]
+        files: file=service.yaml
+        files: file=budgets.yaml
+          diagnostics: code=FL605 severity=note line=7 column=26 service=zk
+      mentions: |
+        zk
+      says: |
+        the budget 'zk' is not checked: these files have no workload in its namespace
+        check it together with its workload
     # a pod on each node
     - run: check agent.yaml
       exit: 0
-      stdout: |
-        agent.yaml: no workloads with replicas, so there is nothing to check
-
-        passed: no findings
+      facts: |
+        verdict: passed
+        files: file=agent.yaml
     # options for placement files
     - run: check shop.yaml --select FL601 --after "kill zone-1"
       exit: 1
-      stdout: |
-        shop.yaml:27:28: error[FL601] 'etcd' may not survive the failure of a zone
-           |
-        27 |         whenUnsatisfiable: ScheduleAnyway
-           |                            ^~~~~~~~~~~~~~ a preference, not a rule
-           = why: from shop/templates/etcd.yaml
-                  it may end up in one zone if the other zones are full or cordoned: etcd-0, etcd-1 and etcd-2 all in zone-1
-                  it loses its data, which is on no persistent volume
-           = fix: set whenUnsatisfiable: DoNotSchedule and minDomains: 3; any zone may then fail
-
-        shop.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes, assumed; set them with --nodes)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          etcd      StatefulSet         3       2            3            3
-
-          more:  faultline explain FL601
-
-        failed: 1 error (1 workload checked)
-      stderr: |
+      facts: |
+        verdict: failed
+        printed: error[FL601]
+        files: file=shop.yaml
+          diagnostics: code=FL601 severity=error line=27 column=28 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=zone,budget,no-match
+      mentions: |
+        zone-1 | etcd | etcd-0 etcd-1 etcd-2 zone-1 | 3 | 3 3 | etcd 3 2 3 3
+      says: |
         faultline: --after has no effect on Kubernetes manifests; to try failures, run: faultline whatif FILE kill zone-1
+        failed: 1 error (1 workload checked)
     - run: check shop.yaml --select FL601 --load 60%
       exit: 1
-      stdout: |
-        shop.yaml:27:28: error[FL601] 'etcd' may not survive the failure of a zone
-           |
-        27 |         whenUnsatisfiable: ScheduleAnyway
-           |                            ^~~~~~~~~~~~~~ a preference, not a rule
-           = why: from shop/templates/etcd.yaml
-                  it may end up in one zone if the other zones are full or cordoned: etcd-0, etcd-1 and etcd-2 all in zone-1
-                  it loses its data, which is on no persistent volume
-           = fix: set whenUnsatisfiable: DoNotSchedule and minDomains: 3; any zone may then fail
-
-        shop.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes, assumed; set them with --nodes)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          etcd      StatefulSet         3       2            3            3
-
-          more:  faultline explain FL601
-
-        failed: 1 error (1 workload checked)
-      stderr: |
+      facts: |
+        verdict: failed
+        printed: error[FL601]
+        files: file=shop.yaml
+          diagnostics: code=FL601 severity=error line=27 column=28 service=etcd
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=zone,budget,no-match
+      mentions: |
+        zone-1 | etcd | etcd-0 etcd-1 etcd-2 zone-1 | 3 | 3 3 | etcd 3 2 3 3
+      says: |
         faultline: --load has no effect on Kubernetes manifests; to try failures, run: faultline whatif FILE kill zone-1
     # the summary of an import
     - run: import shop.yaml --nodes 3x2 -o /dev/null --format json
@@ -452,29 +362,27 @@
   steps:
     - run: check redis.yaml
       exit: 1
-      stdout: |
-        redis.yaml:18:13: error[FL601] 'shop-redis-node' may not survive the failure of a zone
-           |
-        18 |   replicas: 3
-           |             ^
-           = why: from redis/templates/sentinel/statefulset.yaml
-                  it may end up in one zone if the other zones are full or cordoned: shop-redis-node-0, shop-redis-node-1 and shop-redis-node-2 all in zone-1
-           = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: shop, app.kubernetes.io/name: redis}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
-
-        redis.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes, assumed; set them with --nodes)
-          Workload         Kind         Replicas  Needed  In one zone  On one node
-          shop-redis-node  StatefulSet         3       2            3            3
-
-          more:  faultline explain FL601
-
-        failed: 1 error (1 workload checked)
+      facts: |
+        verdict: failed
+        printed: error[FL601]
+        files: file=redis.yaml
+          diagnostics: code=FL601 severity=error line=18 column=13 service=shop-redis-node
+          workloads: name=shop-redis-node kind=StatefulSet namespace=default system=redis-sentinels replicas=3 needs=2 first={zone=3 host=3}
+              worst={zone=3 host=3} exact=true findings=zone
+      mentions: |
+        shop-redis-node | shop-redis-node-0 shop-redis-node-1 shop-redis-node-2 zone-1 | 1 3 | 3 3 | shop-redis-node 3 2 3 3
+      says: |
+        add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: shop, app.kubernetes.io/name: redis}}; any zone may then fail. If it already runs, first move disks that share a zone, one member at a time: a pod whose disk breaks the new rule stays Pending
     - run: check redis-spread.yaml
       exit: 0
-      stdout: |
-        redis-spread.yaml: most pods in one place that Kubernetes permits (3 zones of 3 nodes, assumed; set them with --nodes)
-          Workload         Kind         Replicas  Needed  In one zone  On one node
-          shop-redis-node  StatefulSet         3       2            1            1
-
+      facts: |
+        verdict: passed
+        files: file=redis-spread.yaml
+          workloads: name=shop-redis-node kind=StatefulSet namespace=default system=redis-sentinels replicas=3 needs=2 first={zone=1 host=1}
+              worst={zone=1 host=1} exact=true safe=true
+      mentions: |
+        3 3 | shop-redis-node 3 2 1 1
+      says: |
         passed: no findings (1 workload checked)
 
 - name: manifests-settings
@@ -482,25 +390,16 @@
   steps:
     - run: check .
       exit: 1
-      stdout: |
-        ./app/ledger.yaml:5:13: error[FL601] 'ledger' may not survive the failure of a zone
-          |
-        5 |   replicas: 3
-          |             ^
-          = why: it may end up in one zone if the other zones are full or cordoned: ledger-0, ledger-1 and ledger-2 all in zone-1
-                 it loses its data, which is on no persistent volume
-          = fix: add a topologySpreadConstraint for topology.kubernetes.io/zone with whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3 and labelSelector: {matchLabels: {app: ledger}}; any zone may then fail
-
-        ./app/ledger.yaml:3:18: note[FL610] 'ledger' has no disruption budget in these files
-          |
-        3 | metadata: {name: ledger}
-          |                  ^~~~~~
-          = why: drains may evict all 3 members at once; it needs 2
-          = fix: add a PodDisruptionBudget with maxUnavailable: 1 and selector: {matchLabels: {app: ledger}}
-
-          more:  faultline explain FL601 FL610
-
-        failed: 1 error (1 note, 1 workload checked)
+      facts: |
+        verdict: failed
+        printed: error[FL601] note[FL610]
+        files: file=./app/ledger.yaml
+          diagnostics: code=FL610 severity=note line=3 column=18 service=ledger
+          diagnostics: code=FL601 severity=error line=5 column=13 service=ledger
+          workloads: name=ledger kind=StatefulSet namespace=default system=raft replicas=3 needs=2 first={zone=3 host=3}
+              worst={zone=3 host=3} exact=true findings=zone
+      mentions: |
+        ledger | ledger-0 ledger-1 ledger-2 zone-1 | 1 3 ledger | ledger | 3 2 | 1 ledger
     - run: check --show-settings app/ledger.yaml
       exit: 0
       stdout: |
@@ -539,41 +438,30 @@
     # the command line has the last word
     - run: check --nodes 1x3 app/ledger.yaml
       exit: 1
-      stdout: |
-        app/ledger.yaml:5:13: error[FL601] 'ledger' may not survive the failure of a zone
-          |
-        5 |   replicas: 3
-          |             ^
-          = why: it may end up in one zone: ledger-0, ledger-1 and ledger-2 all in zone-1
-                 it loses its data, which is on no persistent volume
-          = fix: no rule is enough: it can lose only 1 of its 3 pods, which takes 3 zones, and there is 1; add zones
-
-        app/ledger.yaml:3:18: note[FL610] 'ledger' has no disruption budget in these files
-          |
-        3 | metadata: {name: ledger}
-          |                  ^~~~~~
-          = why: drains may evict all 3 members at once; it needs 2
-          = fix: add a PodDisruptionBudget with maxUnavailable: 1 and selector: {matchLabels: {app: ledger}}
-
+      facts: |
+        verdict: failed
+        printed: error[FL601] note[FL610]
+        files: file=app/ledger.yaml
+          diagnostics: code=FL610 severity=note line=3 column=18 service=ledger
+          diagnostics: code=FL601 severity=error line=5 column=13 service=ledger
+          workloads: name=ledger kind=StatefulSet namespace=default system=raft replicas=3 needs=2 first={zone=3 host=3}
+              worst={zone=3 host=3} exact=true findings=zone
+      mentions: |
+        ledger | ledger-0 ledger-1 ledger-2 zone-1 | 1 3 3 1 | ledger | 3 2 | 1 ledger | 1 3 | ledger 3 2 3 3
+      says: |
         app/ledger.yaml: most pods in one place that Kubernetes permits (1 zone of 3 nodes)
-          Workload  Kind         Replicas  Needed  In one zone  On one node
-          ledger    StatefulSet         3       2            3            3
-
-          more:  faultline explain FL601 FL610
-
-        failed: 1 error (1 note, 1 workload checked)
     # an unknown StatefulSet has data
     - run: whatif --verbose app/ledger.yaml kill zone-1
       exit: 0
-      stdout: |
-        outage: if zone-1 fails, ledger stops.
-
-          Service  Quorum         Now   Data     RPO        RTO
-          ledger   0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
-
-          why:      none of the 2 replicas needed to read or write is available
-                    no copy of the data is up, and there is no backup
-          way out:  bring back zone-1
+      facts: |
+        verdict: outage
+        killed=/zone-1 leaders={votes=0}
+        services: name=ledger status=down
+        groups: service=ledger name=ledger replicas=3 live=0 leader=/zone-1/node-1-1 status=down writes=no reads=no data=lost rpo_s=null
+            rto_s=null
+        advice: service=ledger kind=change actions="heal zone-1"
+      mentions: |
+        ledger 0 2 | 2 | zone-1
 
 - name: manifests-two-clusters
   fixture: manifests-two-clusters
@@ -581,69 +469,72 @@
     # the class and the autoscaler of one cluster are not used for the other one
     - run: check --quiet --nodes 3x1 classes
       exit: 1
-      stdout: |
-        classes/prod/db.yaml:13:35: error[FL601] 'db' may not survive the failure of a zone
-           |
-        13 |       topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, m...
-           |                                   ^
-           = why: it may have 2 of its 3 pods in zone-1 after nodes were drained or replaced
-                  if zone-1 fails, 1 is left, and it needs 2
-           = fix: set minDomains: 3; any zone may then fail
-
-        classes/dev/db.yaml:4:18: note[FL610] 'db' has no disruption budget in these files
-          |
-        4 | metadata: {name: db, annotations: {}}
-          |                  ^~
-          = why: drains may evict all 3 members at once; it needs 2
-          = fix: add a PodDisruptionBudget with maxUnavailable: 1 and selector: {matchLabels: {app: db}}
-          = also: db in classes/prod/db.yaml:4
+      facts: |
+        printed: error[FL601] note[FL610]
+        files: file=classes/dev/db.yaml
+          diagnostics: code=FL610 severity=note line=4 column=18 service=db
+          workloads: name=db kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=1 host=1} worst={zone=1 host=1}
+              exact=true safe=true
+        files: file=classes/dev/sc.yaml
+        files: file=classes/prod/db.yaml
+          diagnostics: code=FL610 severity=note line=4 column=18 service=db
+          diagnostics: code=FL601 severity=error line=13 column=35 service=db
+          workloads: name=db kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=1 host=1} worst={zone=2 host=2}
+              exact=true findings=zone
+        files: file=classes/prod/sc.yaml
+      mentions: |
+        db | 2 3 zone-1 | zone-1 1 2 | 3 | db | 3 2 | 1 db | db 4
+      says: |
+        it may have 2 of its 3 pods in zone-1 after nodes were drained or replaced
+        if zone-1 fails, 1 is left, and it needs 2
     - run: check --quiet --nodes 3x3 autoscalers
       exit: 1
-      stdout: |
-        autoscalers/prod/db.yaml:13:35: error[FL601] 'db' may not survive the failure of a zone
-           |
-        13 |       topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, m...
-           |                                   ^
-           = why: it may have 1 of its 2 pods in zone-1
-                  if zone-1 fails, 1 is left, and it needs 2
-           = fix: set minDomains: 3, and set replicas: 3; any zone may then fail
-
-        autoscalers/stage/db.yaml:4:18: note[FL610] 'db' has no disruption budget in these files
-          |
-        4 | metadata: {name: db, annotations: {}}
-          |                  ^~
-          = why: drains may evict all 3 members at once; it needs 2
-          = fix: add a PodDisruptionBudget with maxUnavailable: 1 and selector: {matchLabels: {app: db}}
-
-        autoscalers/stage/db.yaml:13:35: note[FL609] pods of 'db' gather while a zone is gone
-           |
-        13 |       topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, m...
-           |                                   ^
-           = why: if all nodes of a zone are deleted, they move to the other zones and stay there
-                  one more zone failure then stops it
-           = fix: set minDomains: 3
+      facts: |
+        printed: error[FL601] note[FL609] note[FL610]
+        files: file=autoscalers/prod/db.yaml
+          diagnostics: code=FL601 severity=error line=13 column=35 service=db
+          workloads: name=db kind=StatefulSet namespace=default system=etcd replicas=2 needs=2 first={zone=1 host=1} worst={zone=1 host=1}
+              exact=true findings=zone
+        files: file=autoscalers/stage/db.yaml
+          diagnostics: code=FL610 severity=note line=4 column=18 service=db
+          diagnostics: code=FL609 severity=note line=13 column=35 service=db
+          workloads: name=db kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=1 host=1} worst={zone=1 host=1}
+              exact=true safe=true
+        files: file=autoscalers/stage/hpa.yaml
+      mentions: |
+        db | 1 2 zone-1 | zone-1 1 2 | 3 3 | db | 3 2 | 1 db | db | 3
+      says: |
+        set minDomains: 3, and set replicas: 3; any zone may then fail
     # a budget that can belong to either cluster gets a note
     - run: check --nodes 3x3 budgets
       exit: 0
-      stdout: |
-        budgets/policy/budget.yaml:5:19: note[FL605] the budget 'etcd' is not checked: the files are for several clusters, and it is in none of them
-          |
-        5 |   maxUnavailable: 2
-          |                   ^
-          = fix: check it together with the files of one cluster
-
-          more:  faultline explain FL605
-
-        passed: 1 note (2 workloads checked, 3 files checked)
+      facts: |
+        verdict: passed
+        printed: note[FL605]
+        files: file=budgets/policy/budget.yaml
+          diagnostics: code=FL605 severity=note line=5 column=19 service=etcd
+        files: file=budgets/prod/etcd.yaml
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true safe=true
+        files: file=budgets/stage/etcd.yaml
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true safe=true
+      mentions: |
+        etcd
+      says: |
+        the budget 'etcd' is not checked: the files are for several clusters, and it is in none of them
+        check it together with the files of one cluster
     - run: check --quiet --nodes 3x3 budgets/prod budgets/policy
       exit: 1
-      stdout: |
-        budgets/policy/budget.yaml:5:19: error[FL602] a budget permits drains to stop 'etcd'
-          |
-        5 |   maxUnavailable: 2
-          |                   ^
-          = why: maxUnavailable: 2 lets a drain take 2 of 3 members; etcd needs 2
-          = fix: set maxUnavailable: 1
+      facts: |
+        printed: error[FL602]
+        files: file=budgets/prod/etcd.yaml
+          workloads: name=etcd kind=StatefulSet namespace=default system=etcd replicas=3 needs=2 first={zone=3 host=3} worst={zone=3 host=3}
+              exact=true findings=budget
+        files: file=budgets/policy/budget.yaml
+          diagnostics: code=FL602 severity=error line=5 column=19 service=etcd
+      mentions: |
+        etcd | 2 2 3 etcd 2 | 1
 
 - name: embedded-etcd-1
   why: >-

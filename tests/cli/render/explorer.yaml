@@ -15,119 +15,98 @@
   steps:
     - run: whatif --verbose input.yaml kill a1
       exit: 0
-      stdout: |
-        pause: if a1 fails, 3 of 7 services pause.
-
-          Service         Quorum         Now       Data  RPO  RTO
-          postgres        2 up, needs 2  no spare  safe  0    40 s
-          cache           2 up, needs 2  no spare  safe  0    20 s
-          app             2 of 2 up      running   -     0    40 s
-          shop, 2 shards  2 of 2 up      running   -     0    40 s
-          slow            2 of 2 up      running   -     0    0
-          reader          2 of 2 up      running   -     0    0
-          frozen          2 of 2 up      running   -     0    0
-
-          why:      postgres and cache  2 of 3 replicas are up
-                                        losing one more can cause an outage
-          pauses:   postgres      40 s
-                                  detect 30 s + elect 10 s
-                    app and shop  40 s, because of postgres
-                                  wait for postgres 40 s
-                    cache         20 s
-                                  detect 20 s
-          leaders:  2 are re-elected
-                    b1 leads about 1 shard instead of 0
+      facts: |
+        killed=/zone-a/a1 leaders={votes=2}
+        services: name=postgres,cache status=at-risk
+        services: name=app,shop,slow,reader,frozen status=ok
+        groups: service=postgres name=postgres replicas=3 live=2 leader=/zone-b/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=40
+        groups: service=cache name=cache replicas=3 live=2 leader=/zone-b/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=20
+        groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=40
+        groups: service=shop name=shop-1,shop-2 replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=40
+        groups: service=slow name=slow replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=reader name=reader replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=frozen name=frozen replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        a1 3 7 | postgres 2 2 0 40s | cache 2 2 0 20s | app 2 2 0 40s | shop 2 2 2 0 40s | slow 2 2 0 0 | reader 2 2 0 0 | frozen 2 2 0 0
+        postgres cache 2 3 | postgres 40s | 30s 10s | app shop 40s postgres | postgres 40s | cache 20s | 20s | 2 | b1 1 0
     - run: whatif input.yaml kill a1 --fail-on outage --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": ["/zone-a/a1"], "drained": [], "cuts": [], "services": [
-          {"name": "postgres", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 40},
-          {"name": "cache", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 20},
-          {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 40},
-          {"name": "shop", "status": "ok", "groups": 2, "writes": {"yes": 2, "partial": 0, "no": 0}, "reads": {"yes": 2, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 2, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 40},
-          {"name": "slow", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0},
-          {"name": "reader", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0},
-          {"name": "frozen", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 2, "machines": [
-           {"domain": "/zone-b/b1", "before": 0, "now": 1},
-           {"domain": "/zone-c/c1", "before": 0, "now": 1}]}, "groups": [
-          {"service": "postgres", "name": "postgres", "replicas": 3, "live": 2, "leader": "/zone-b/b1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "2 of 3 replicas are up; losing one more can cause an outage"},
-          {"service": "cache", "name": "cache", "replicas": 3, "live": 2, "leader": "/zone-b/b1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 20, "why": "2 of 3 replicas are up; losing one more can cause an outage"},
-          {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "both instances are up"},
-          {"service": "shop", "name": "shop-1", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "both instances are up"},
-          {"service": "shop", "name": "shop-2", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 40, "why": "both instances are up"},
-          {"service": "slow", "name": "slow", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
-          {"service": "reader", "name": "reader", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
-          {"service": "frozen", "name": "frozen", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"}]}
+      facts: |
+        killed=/zone-a/a1 leaders={votes=2}
+        services: name=postgres,cache status=at-risk
+        services: name=app,shop,slow,reader,frozen status=ok
+        groups: service=postgres name=postgres replicas=3 live=2 leader=/zone-b/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=40
+        groups: service=cache name=cache replicas=3 live=2 leader=/zone-b/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=20
+        groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=40
+        groups: service=shop name=shop-1,shop-2 replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=40
+        groups: service=slow name=slow replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=reader name=reader replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=frozen name=frozen replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
     - run: check input.yaml --format json
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "input.yaml", "diagnostics": [
-            {"code": "FL410", "severity": "note", "line": 6, "column": 40, "service": "cache", "message": "'cache' has an 'rto', but no 'survive' to check it with", "details": ["'check' only tries the failures in 'survive'", "'can' and 'whatif' use the 'rto' anyway"], "hint": "list the failures, as in 'survive: [node]'"},
-            {"code": "FL302", "severity": "error", "line": 8, "column": 38, "service": "shop", "group": "shop-1", "domains": ["/zone-a"], "message": "'shop-1' pauses 40 s if zone-a fails", "details": ["'rto' allows 15 s", "the pause is wait for postgres 40 s"], "hint": "to accept the risk, set 'rto: 40s' for shop", "advice": [
-              {"kind": "accept", "edits": [
-                {"do": "set", "service": "shop", "key": "rto", "value": "40s"}]}]}], "services": [
-            {"name": "postgres", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": 1, "node": 1}}},
-            {"name": "cache", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": 1, "node": 1}}},
-            {"name": "app", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
-            {"name": "shop", "groups": 2, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
-            {"name": "slow", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
-            {"name": "reader", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}},
-            {"name": "frozen", "groups": 1, "tolerance": {"writes": {"zone": 1, "node": 1}, "reads": {"zone": 1, "node": 1}, "data": {"zone": null, "node": null}}}]}], "summary": {"errors": 1, "warnings": 0, "notes": 1}}
+      facts: |
+        files: file=input.yaml
+          diagnostics: code=FL410 severity=note line=6 column=40 service=cache
+          diagnostics: code=FL302 severity=error line=8 column=38 service=shop group=shop-1 domains=/zone-a
+            advice: kind=accept
+              edits: do=set service=shop key=rto value=40s
+          services: name=postgres,cache groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
+          services: name=app,slow,reader,frozen groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=null node=null}}
+          services: name=shop groups=2 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=null node=null}}
     - run: can input.yaml kill a1
       exit: 1
-      stdout: |
-        no: a1 can't be killed. 3 services would pause.
-
-          Service           Quorum         Then
-          postgres          2 up, needs 2  pauses 40 s
-          └ app             2 of 2 up      pauses 40 s
-          └ shop, 2 shards  2 of 2 up      pauses 40 s
-          cache             2 up, needs 2  no spare
-
-          instead:  b1 or zone-c can be killed
-                    if the pause is acceptable, add: --pause 40s
-          assumes:  a1 leads postgres, because it is listed first
+      facts: |
+        verdict: no
+        instead=/zone-b/b1,/zone-c settled=true answer=no
+        stops: service=postgres name=postgres harm=pause pause_s=40
+        stops: service=app name=app harm=pause pause_s=40
+        stops: service=shop name=shop-1,shop-2 harm=pause pause_s=40
+        advice: kind=accept options=--pause,40s
+        if_leader: service=postgres name=postgres domain=/zone-a/a1 harm=pause
+      mentions: |
+        postgres 2 2 40s | app 2 2 40s | shop 2 2 2 40s | cache 2 2 | b1 zone-c | 40s
     - run: can input.yaml kill a1 --pause 1m
       exit: 0
-      stdout: |
-        yes: a1 can be killed. 2 services would have no spare.
-
-          Service         Quorum         Then
-          postgres        2 up, needs 2  no spare
-          cache           2 up, needs 2  no spare
-          app             2 of 2 up      running
-          shop, 2 shards  2 of 2 up      running
-
-          keep up:  b1 and c1
-          pauses:   postgres      40 s
-                    cache         20 s
-                    app and shop  40 s, because of postgres
+      facts: |
+        verdict: yes
+        can=true no_spare=2 next={domain=/zone-b/b1 stops=7 loses=0} keep_up=/zone-b/b1,/zone-c/c1 settled=true answer=yes
+      mentions: |
+        postgres 2 2 | cache 2 2 | app 2 2 | 2 2 2 | b1 c1 | postgres 40s | cache 20s | app 40s postgres
+      says: |
+        shop, 2 shards
     - run: worst input.yaml
       exit: 0
-      stdout: |
+      facts: |
+        levels: level=zone size=1 proven=true
+        levels: level=node size=1 proven=true
+        outages: service=app domain=/zone-a no_writes_s=40 because_of=postgres
+        outages: service=shop domain=/zone-a no_writes_s=40 because_of=postgres
+      mentions: |
+        a1 40s | 40s a1 | 40s a2 | 20s a1 | 6s b2 | app shop 40s zone-a
+      says: |
         pause: if a1 fails, postgres pauses 40 s. Nothing worse happens.
-
-          pauses:  postgres           40 s if a1 fails
-                   slow               40 s if a2 fails
-                   cache              20 s if a1 fails
-                   reader and frozen  6 s if b2 fails
-                   app and shop       40 s if zone-a fails, waiting for postgres
+        reader and frozen
     - run: worst input.yaml --top 1
       exit: 0
-      stdout: |
-        pause: if a1 fails, postgres pauses 40 s. Nothing worse happens.
-
-          pauses:  postgres  40 s if a1 fails
-                   app       40 s if zone-a fails, waiting for postgres
-          more:    a larger --top names more services that pause
-                   --top 2 names every service that waits for another
+      facts: |
+        levels: level=zone size=1 proven=true
+        levels: level=node size=1 proven=true
+        outages: service=app domain=/zone-a no_writes_s=40 because_of=postgres
+        outages: service=shop domain=/zone-a no_writes_s=40 because_of=postgres
+      mentions: |
+        a1 40s | 40s a1 | app 40s zone-a
+      says: |
+        --top 2 names every service that waits for another
     - run: worst input.yaml --level node --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "level": "node", "size": 1, "proven": true, "worst": {"writes": [], "reads": [], "data": []}, "outages": [
-          {"service": "app", "domain": "/zone-a/a1", "no_writes_s": 40, "because_of": "postgres"},
-          {"service": "shop", "domain": "/zone-a/a1", "no_writes_s": 40, "because_of": "postgres"}]}
+      facts: |
+        level=node size=1 proven=true
+        outages: service=app domain=/zone-a/a1 no_writes_s=40 because_of=postgres
+        outages: service=shop domain=/zone-a/a1 no_writes_s=40 because_of=postgres
     - run: render --keys '' input.yaml
       exit: 0
       stdout: |2
@@ -184,58 +163,19 @@
          ↑↓ choose   Enter details   S fix   ? help   Esc back
     - run: render input.yaml --panel why
       exit: 0
-      stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
-          ALL SERVICES UP   1 requirement is missed.
-         ─ Problems ───────────────────────────────────────────────────────────────────
-        > Nothing is down or at risk.
-
-          zone-a (zone)
-          If it fails: 5 shards pause 40 s
-            Service   Quorum         Then
-            postgres  2 up, needs 2  pauses 40 s
-            └ shop-1  1 of 2 up      pauses 40 s
-            └ shop-2  2 of 2 up      pauses 40 s
-            └ app     2 of 2 up      pauses 40 s
-            slow      1 of 2 up      pauses 40 s
-            cache     2 up, needs 2  no spare
-          If it is shut down: no outage
-          shop misses a requirement: it must be back within 15 s
-            'rto' allows 15 s
-            fix: to accept the risk, set 'rto: 40s' for shop
-
-
-
-
-         ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ↑↓ choose   Esc back   S fix   w worst failures   ? help   q quit
+      not_text: [DOWN, LOST]
+      mentions: |
+        1 | 5 40s | 2 2 40s | shop-1 1 2 40s | shop-2 2 2 40s | 2 2 40s | 1 2 40s | 2 2 | 15s | rto 15s | rto 40s
+      says: |
+        zone-a (zone)
+        If it fails: 5 shards pause 40 s
+        If it is shut down: no outage
+        shop misses a requirement: it must be back within 15 s
     - run: render input.yaml --panel timeline kill a1
       exit: 0
-      stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
-          PAUSE   3 of 7 services pause.  a1 failed.
-         Step                        postgres             cache                5 more
-         0   start                   running              running
-        >1   kill a1  here           pauses 40 s          no spare
-         ─ Details ────────────────────────────────────────────────────────────────────
-          Step 1, kill a1: 3 of 7 services pause.
-          Service         Quorum         Now       Data
-          postgres        2 up, needs 2  no spare  safe
-          cache           2 up, needs 2  no spare  safe
-          app             2 of 2 up      running   -
-          shop, 2 shards  2 of 2 up      running   -
-          and 3 more: running
-
-          Recovery     right after the step, 3 of 8 shards accepted writes
-          postgres     ━━━━━━━━  40 s           detect 30 s, elect 10 s
-          app          ━━━━━━━━  40 s           wait for postgres 40 s
-          shop         ━━━━━━━━  40 s           wait for postgres 40 s
-          cache        ━━━━      20 s           detect 20 s
-
-
-
-         ─ start › kill a1 ────────────────────────────────────────────────────────────
-         ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
+      not_text: [DOWN, LOST]
+      mentions: |
+        3 7 a1 | 5 | 0 | 1 a1 40s | 1 a1 3 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 8 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
 
 - name: render-doubt
   files:

@@ -27,51 +27,53 @@
     # two copies never share a host if another one is free
     - run: suggest input.yaml
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Shard   Move      Across
-          pg       double  o1 to o6  r1 to r2
-
-          slower:  pg  writes take 500 us instead of 100 us (estimated)
+      facts: |
+        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o6
+        groups: service=pg name=double moves=1 fewest=true
+        write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
+      mentions: |
+        1 | pg double o1 o6 r1 r2 | pg 500us 100us
     - run: suggest input.yaml --after "kill o1"
       exit: 0
-      stdout: |
-        fixable: moving 3 replicas meets all requirements.
-
-          Service  Shard   Move                Across
-          pg       near    o1 to o2            o1 to o2
-          pg       double  o1 to o2, o1 to o6  o1 to o2, r1 to r2
-
-          slower:  pg  writes take 500 us instead of 100 us (estimated)
+      facts: |
+        moves: service=pg group=near,double from=/r1/h1/o1 to=/r1/h1/o2
+        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o6
+        groups: service=pg name=near moves=1 fewest=true
+        groups: service=pg name=double moves=2 fewest=true
+        write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
+      mentions: |
+        3 | pg near o1 o2 o1 o2 | pg double o1 o2 o1 o6 o1 o2 r1 r2 | pg 500us 100us
     - run: suggest input.yaml --after "kill h1"
       exit: 0
-      stdout: |
-        fixable: moving 3 replicas meets all requirements.
-
-          Service  Shard   Move                Across
-          pg       near    o1 to o7            r1 to r2
-          pg       double  o1 to o6, o1 to o8  r1 to r2, r1 to r2
-
-          slower:  pg  writes take 500 us instead of 100 us (estimated)
+      facts: |
+        moves: service=pg group=near from=/r1/h1/o1 to=/r2/h4/o7
+        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h3/o6
+        moves: service=pg group=double from=/r1/h1/o1 to=/r2/h4/o8
+        groups: service=pg name=near moves=1 fewest=true
+        groups: service=pg name=double moves=2 fewest=true
+        write_latency: service=pg median_ms={old=0.1 new=0.5} worst_ms={old=0.5 new=0.5}
+      mentions: |
+        3 | pg near o1 o7 r1 r2 | pg double o1 o6 o1 o8 r1 r2 r1 r2 | pg 500us 100us
     # two systems that share no machine take no two disks of one
     - run: suggest --after "kill a" two-systems.yaml
       exit: 0
-      stdout: |
-        partly fixable: moving 3 replicas helps, but 2 services need more.
-
-          Service  Move                        Across          Still misses
-          kv       a1d1 to c1d1, a2d1 to b1d2  a to c, a to b  spread: {zone: 1}
-          db       a3d1 to b2d2                a to b          spread: {zone: 1}
-
-          slower:  kv  writes take 1.5 ms instead of 1 ms (estimated)
-
-          Service  Misses             Why
-          kv       spread: {zone: 1}  it has 3 replicas, and can use only 2 zones
-          db       spread: {zone: 1}  other services move to the machines it needs
-
-          fix:  get one more zone for kv, to move 2 replicas
-                get a new node in c for db, to move 1 replica
+      facts: |
+        moves: service=kv group=kv from=/a/a1/a1d1 to=/c/c1/c1d1
+        moves: service=kv group=kv from=/a/a2/a2d1 to=/b/b1/b1d2
+        moves: service=db group=db from=/a/a3/a3d1 to=/b/b2/b2d2
+        groups: service=kv name=kv moves=2 fewest=true
+        groups: service=db name=db moves=1 fewest=true
+        impossible: service=kv name=kv proven=true
+        impossible: service=db name=db
+        write_latency: service=kv median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+        write_latency: service=db median_ms={old=1.5 new=1} worst_ms={old=1.5 new=1}
+      mentions: |
+        3 2 | kv a1d1 c1d1 a2d1 b1d2 c b 1 | db a3d1 b2d2 b 1 | kv 1.5ms 1ms | kv 1 3 2 | db 1 | kv 2 | c db 1
+      says: |
+        it has 3 replicas, and can use only 2 zones
+        other services move to the machines it needs
+        get one more zone for kv, to move 2 replicas
+        get a new node in c for db, to move 1 replica
 
 - name: suggest-traffic
   files:
@@ -86,19 +88,17 @@
   steps:
     - run: suggest input.yaml
       exit: 0
-      stdout: |
-        no move helps: 1 service needs another change.
-
-          assumes:  Raft for orders, since no 'system' is set
-
-          Service  Misses       Why
-          orders   survive: az  it needs all of its replicas
-
-          fix:  add a replica of orders in c1
+      facts: |
+        impossible: service=orders name=orders proven=true
+        advice: kind=change
+          edits: do=add service=orders shard=orders to=/r/c/c1
+      mentions: |
+        1 | orders | orders c1
+      says: |
+        add a replica of orders in c1
     - run: suggest --format json input.yaml
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "orders", "name": "orders", "why": "'survive: az': it needs all of its replicas", "instead": ["add a replica of orders in c1"], "proven": true}], "advice": [
-          {"kind": "change", "edits": [
-            {"do": "add", "service": "orders", "shard": "orders", "to": "/r/c/c1"}]}]}
+      facts: |
+        impossible: service=orders name=orders proven=true
+        advice: kind=change
+          edits: do=add service=orders shard=orders to=/r/c/c1

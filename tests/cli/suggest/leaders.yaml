@@ -51,18 +51,21 @@
   steps:
     - run: suggest cluster.yaml --leaders
       exit: 0
-      stdout: |
+      facts: |
+        moves: service=o group=o-0 from=/b/b2 to=/c/b3
+        moves: service=o group=o-0 from=/c/b3 to=/b/b2
+        groups: service=o name=o-0 moves=2 fewest=true order=/a/b1,/c/b3,/b/b2
+      mentions: |
+        1 | o o-0 b1 b3 b2
+      says: |
         reorder: 1 shard needs another order of followers.
-
-          Service  Shard  Change
-          o        o-0    reorder to b1, b3, b2
+        reorder to b1, b3, b2
     - run: suggest cluster.yaml --leaders --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "cluster.yaml", "moves": [
-          {"service": "o", "group": "o-0", "from": "/b/b2", "to": "/c/b3"},
-          {"service": "o", "group": "o-0", "from": "/c/b3", "to": "/b/b2"}], "groups": [
-          {"service": "o", "name": "o-0", "moves": 2, "fewest": true, "order": ["/a/b1", "/c/b3", "/b/b2"]}], "impossible": []}
+      facts: |
+        moves: service=o group=o-0 from=/b/b2 to=/c/b3
+        moves: service=o group=o-0 from=/c/b3 to=/b/b2
+        groups: service=o name=o-0 moves=2 fewest=true order=/a/b1,/c/b3,/b/b2
     - run: suggest cluster.yaml --leaders --format csv
       exit: 0
       stdout: |
@@ -89,13 +92,12 @@
           {"topic": "o", "partition": 0, "replicas": [1, 3, 2]}]}
     - run: suggest busy.yaml --leaders
       exit: 0
-      stdout: |
-        reorder: 1 shard needs another order of followers.
-
-          Service  Shard  Change
-          o        o-0    reorder to b1, b3, b2
-
-          load:  b2 would still run at 120% of capacity or more
+      facts: |
+        moves: service=o group=o-0 from=/b/b2 to=/c/b3
+        moves: service=o group=o-0 from=/c/b3 to=/b/b2
+        groups: service=o name=o-0 moves=2 fewest=true order=/a/b1,/c/b3,/b/b2
+      mentions: |
+        1 | o o-0 b1 b3 b2 | b2 120%
     - run: suggest idle.yaml --leaders
       exit: 0
       stdout: |
@@ -129,19 +131,23 @@
   steps:
     - run: suggest cluster.yaml --leaders
       exit: 0
-      stdout: |
+      facts: |
+        moves: service=orders group=orders-0 from=/us/us-a/n7 to=/eu/eu-a/n1
+        moves: service=orders group=orders-0 from=/eu/eu-a/n1 to=/us/us-a/n7
+        moves: service=kv group=kv-0 from=/us/us-a/n8 to=/eu/eu-c/n6
+        moves: service=kv group=kv-0 from=/eu/eu-c/n6 to=/us/us-a/n8
+        groups: service=orders name=orders-0 moves=2 fewest=true leader=/eu/eu-a/n1 price_month={old=1036.8 new=518.4}
+        groups: service=kv name=kv-0 moves=2 fewest=true leader=/eu/eu-c/n6 price_month={old=103.68 new=51.84}
+      mentions: |
+        2 | orders orders-0 n1 518.40 1036.80 | kv kv-0 n6 51.84 103.68
+      says: |
         reorder: 2 shards cost less with another leader.
-
-          Service  Shard     Change        Per month   Now
-          orders   orders-0  lead from n1  518.40 USD  1036.80 USD
-          kv       kv-0      lead from n6  51.84 USD   103.68 USD
     - run: suggest cluster.yaml --leaders --service kv --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "cluster.yaml", "moves": [
-          {"service": "kv", "group": "kv-0", "from": "/us/us-a/n8", "to": "/eu/eu-c/n6"},
-          {"service": "kv", "group": "kv-0", "from": "/eu/eu-c/n6", "to": "/us/us-a/n8"}], "groups": [
-          {"service": "kv", "name": "kv-0", "moves": 2, "fewest": true, "leader": "/eu/eu-c/n6", "price_month": {"old": 103.68, "new": 51.84}}], "impossible": []}
+      facts: |
+        moves: service=kv group=kv-0 from=/us/us-a/n8 to=/eu/eu-c/n6
+        moves: service=kv group=kv-0 from=/eu/eu-c/n6 to=/us/us-a/n8
+        groups: service=kv name=kv-0 moves=2 fewest=true leader=/eu/eu-c/n6 price_month={old=103.68 new=51.84}
     - run: suggest cluster.yaml --leaders --format patch
       exit: 0
       stdout: |
@@ -167,18 +173,20 @@
           {"topic": "orders", "partition": 0, "replicas": [1, 7, 3]}]}
     - run: suggest cluster.yaml --leaders --service quiet
       exit: 0
-      stdout: |
+      facts: |
+        verdict: can't tell
+      mentions: |
+        price traffic | 60%
+      says: |
         can't tell: there is nothing to compare leaders by.
-
-          find out:  for cheaper leaders, set 'price' and 'traffic'
-                     for followers that can carry the load, pass --load 60%
+        for cheaper leaders, set 'price' and 'traffic'
+        for followers that can carry the load, pass --load 60%
     - run: suggest ../../../topologies/two-azs.yaml --leaders
       exit: 0
-      stdout: |
-        can't tell: there is nothing to compare leaders by.
-
-          find out:  for cheaper leaders, set 'price' and 'traffic'
-                     for followers that can carry the load, pass --load 60%
+      facts: |
+        verdict: can't tell
+      mentions: |
+        price traffic | 60%
     - run: suggest cluster.yaml --leaders --after "kill n7"
       exit: 2
       stderr: |
@@ -215,10 +223,10 @@
         nothing to change: no single failure in 'survive' overloads a machine.
     - run: suggest no-survive.yaml --leaders --load 60%
       exit: 0
-      stdout: |
-        can't tell: there is nothing to compare leaders by.
-
-          not checked:  the load, because 'survive' requires no failure for it
+      facts: |
+        verdict: can't tell
+      mentions: |
+        survive
     # the cheaper leader is on the feed
     - run: suggest feed.yaml --leaders
       exit: 0

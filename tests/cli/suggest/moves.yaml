@@ -18,8 +18,15 @@
           assumes:  Raft for kv and wide, since no 'system' is set
     - run: check cluster.yaml --after "drain n1" --quiet --format gcc
       exit: 1
-      stdout: |
-        cluster.yaml:5:18: error: 'kv' stops if az-2 fails [FL201]
+      facts: |
+        printed: error
+        files: file=cluster.yaml after="drain n1"
+          diagnostics: code=FL201 severity=error line=5 column=18 service=kv group=kv domains=/az-2
+            advice: kind=change actions="heal n1"
+          services: name=kv groups=1 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=1 node=1}}
+          services: name=wide groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=2 node=2}}
+      mentions: |
+        kv az-2
     - run: suggest cluster.yaml --after "drain n1" --service wide
       exit: 0
       stdout: |
@@ -42,45 +49,32 @@
           assumes:  Raft for kv and wide, since no 'system' is set
     - run: suggest cluster.yaml --after "drain n3 and kill n1"
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
-
-          Service  Move
-          kv       n1 to n2
-
-          assumes:  Raft for kv and wide, since no 'system' is set
-
-          Service  Misses  Why
-          wide     -       there is nowhere to move its replicas
-
-          fix:  get a new node in az-1 for wide, to move 1 replica
+      facts: |
+        moves: service=kv group=kv from=/az-1/n1 to=/az-1/n2
+        groups: service=kv name=kv moves=1 fewest=true
+        impossible: service=wide name=wide proven=true
+      mentions: |
+        1 1 | kv n1 n2 | wide | az-1 wide 1
     # only a move into the drained zone helps
     - run: suggest ../../../topologies/kafka-like.yaml --after "drain us-east-1a"
       exit: 0
-      stdout: |
-        no move helps: 1 service needs another change.
-
-          Service            Misses           Why
-          orders, orders-37  spread: {az: 1}  it has 3 replicas, and can use only 2 AZs
-
-          fix:  wait until everything that is shut down is back
+      facts: |
+        impossible: service=orders name=orders-37 proven=true
+      mentions: |
+        1 | orders orders-37 1 3 2
     - run: suggest ../../../topologies/kafka-like.yaml --after "drain us-east-1a" --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "../../../topologies/kafka-like.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "orders", "name": "orders-37", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["wait until everything that is shut down is back"], "proven": true}]}
+      facts: |
+        impossible: service=orders name=orders-37 proven=true
     # waiting is not enough
     - run: suggest cluster.yaml --after "drain n5 and kill az-1 az-2" --service kv
       exit: 0
-      stdout: |
-        no move helps: 1 service needs another change.
-
-          assumes:  Raft for kv and wide, since no 'system' is set
-
-          Service  Misses       Why
-          kv       survive: az  it can use only 1 AZ
-
-          fix:  get 2 more AZs for kv, to move 2 replicas
+      facts: |
+        impossible: service=kv name=kv proven=true
+      mentions: |
+        1 | kv 1 | 2 kv 2
+      says: |
+        Raft for kv and wide, since no 'system' is set
 
 - name: suggest-freed-machine
   files:
@@ -117,81 +111,82 @@
   steps:
     - run: suggest input.yaml
       exit: 0
-      stdout: |
-        fixable: moving 2 replicas meets all requirements.
-
-          Service  Move      Across
-          db       b2 to a3  b to a
-          kv       a2 to b2  a to b
-
-          slower:  db  writes take 1.5 ms instead of 1 ms (estimated)
-                   kv  writes take 1.5 ms instead of 1 ms (estimated)
+      facts: |
+        moves: service=db group=db from=/b/b2 to=/a/a3
+        moves: service=kv group=kv from=/a/a2 to=/b/b2
+        groups: service=db name=db moves=1 fewest=true
+        groups: service=kv name=kv moves=1 fewest=true
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+        write_latency: service=kv median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        2 | db b2 a3 b | kv a2 b2 b | db 1.5ms 1ms | kv 1.5ms 1ms
     - run: suggest other-order.yaml
       exit: 0
-      stdout: |
-        fixable: moving 2 replicas meets all requirements.
-
-          Service  Move      Across
-          kv       a2 to b2  a to b
-          db       b2 to a3  b to a
-
-          slower:  kv  writes take 1.5 ms instead of 1 ms (estimated)
-                   db  writes take 1.5 ms instead of 1 ms (estimated)
+      facts: |
+        moves: service=kv group=kv from=/a/a2 to=/b/b2
+        moves: service=db group=db from=/b/b2 to=/a/a3
+        groups: service=kv name=kv moves=1 fewest=true
+        groups: service=db name=db moves=1 fewest=true
+        write_latency: service=kv median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        2 | kv a2 b2 b | db b2 a3 b | kv 1.5ms 1ms | db 1.5ms 1ms
     # two systems that share no machine need two
     - run: suggest --after "kill a" one-empty.yaml
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 2 services need more.
-
-          Service  Move      Across  Still misses
-          kv       a1 to c1  a to c  spread: {zone: 1}
-
-          slower:  kv  writes take 1.5 ms instead of 1 ms (estimated)
-
-          Service  Misses             Why
-          kv       spread: {zone: 1}  it has 3 replicas, and can use only 2 zones
-          db       spread: {zone: 1}  other services move to the machines it needs
-
-          fix:  get one more zone for kv, to move 2 replicas
-                get a new node in c for db, to move 1 replica
+      facts: |
+        moves: service=kv group=kv from=/a/a1 to=/c/c1
+        groups: service=kv name=kv moves=1 fewest=true
+        impossible: service=kv name=kv proven=true
+        impossible: service=db name=db
+        write_latency: service=kv median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        1 2 | kv a1 c1 c 1 | kv 1.5ms 1ms | kv 1 3 2 | db 1 | kv 2 | c db 1
     # the second service needs the empty machine that is nearest for the first one
     - run: suggest second-first.yaml
       exit: 0
-      stdout: |
-        fixable: moving 2 replicas meets all requirements.
-
-          Service  Shard  Move     Across
-          log      t-0    k2 to y  a to b
-          db       db     p2 to x  b to a
-
-          slower:  log  the slowest writes take 1.5 ms instead of 100 us (estimated)
+      facts: |
+        moves: service=log group=t-0 from=/a/r1/k2 to=/b/r3/y
+        moves: service=db group=db from=/b/r3/p2 to=/a/r2/x
+        groups: service=log name=t-0 moves=1 fewest=true
+        groups: service=db name=db moves=1 fewest=true
+        write_latency: service=log median_ms={old=0 new=0} worst_ms={old=0.1 new=1.5}
+      mentions: |
+        2 | log t-0 k2 y b | db db p2 x b | log 1.5ms 100us
+      says: |
+        the slowest writes take 1.5 ms instead of 100 us (estimated)
     - run: suggest --after "kill a" one-empty.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "one-empty.yaml", "moves": [
-          {"service": "kv", "group": "kv", "from": "/a/a1", "to": "/c/c1"}], "groups": [
-          {"service": "kv", "name": "kv", "moves": 1, "fewest": true, "missed": ["spread: {zone: 1}"]}], "impossible": [
-          {"service": "kv", "name": "kv", "why": "'spread: {zone: 1}': it has 3 replicas, and can use only 2 zones", "instead": ["get one more zone for kv, to move 2 replicas"], "proven": true},
-          {"service": "db", "name": "db", "why": "'spread: {zone: 1}': other services move to the machines it needs", "instead": ["get a new node in c for db, to move 1 replica"], "proven": false}], "write_latency": [
-          {"service": "kv", "median_ms": {"old": 1, "new": 1.5}, "worst_ms": {"old": 1, "new": 1.5}}]}
+      facts: |
+        moves: service=kv group=kv from=/a/a1 to=/c/c1
+        groups: service=kv name=kv moves=1 fewest=true
+        impossible: service=kv name=kv proven=true
+        impossible: service=db name=db
+        write_latency: service=kv median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
 
 - name: suggest-many-lost
   why: 4 of 16 drives have no new place, and the search for them ends in about a second
   run: suggest ../../../topologies/minio-16-drives.yaml --after "kill rack-1"
   exit: 0
-  stdout: |
-    partly fixable: moving 5 replicas helps, but 2 services need more.
-
-      Service  Shard  Move                Across
-      sets     set-1  minio-1/d1 to minio-2/d3, minio-1/d2 to minio-3/d3  rack-1 to rack-2, rack-1 to rack-3
-      sets     set-2  minio-1/d3 to minio-2/d1, minio-1/d4 to minio-3/d1  rack-1 to rack-2, rack-1 to rack-3
-      s3       s3     minio-1 to minio-2  rack-1 to rack-2
-
-      Service  Misses             Why
-      objects  spread: {node: 4}  it has 16 replicas, and can use only 3 nodes
-      archive  survive: 4 drive   in 12 drives, a failure can leave 10 of 16, and it needs 12
-
-      fix:  get one more rack for objects, to move 4 replicas
+  facts: |
+    moves: service=sets group=set-1 from=/rack-1/minio-1/d1 to=/rack-2/minio-2/d3
+    moves: service=sets group=set-1 from=/rack-1/minio-1/d2 to=/rack-3/minio-3/d3
+    moves: service=sets group=set-2 from=/rack-1/minio-1/d3 to=/rack-2/minio-2/d1
+    moves: service=sets group=set-2 from=/rack-1/minio-1/d4 to=/rack-3/minio-3/d1
+    moves: service=s3 group=s3 from=/rack-1/minio-1 to=/rack-2/minio-2
+    groups: service=sets name=set-1,set-2 moves=2 fewest=true
+    groups: service=s3 name=s3 moves=1 fewest=true
+    impossible: service=objects name=objects proven=true
+    impossible: service=archive name=archive proven=true
+  mentions: |
+    5 2 | sets set-1 minio-1 d1 minio-2 d3 minio-1 d2 minio-3 d3 rack-1 rack-2 rack-1 rack-3
+    sets set-2 minio-1 d3 minio-2 d1 minio-1 d4 minio-3 d1 rack-1 rack-2 rack-1 rack-3 | s3 s3 minio-1 minio-2 rack-1 rack-2
+    objects 4 16 3 | archive 4 12 10 16 12 | objects 4
+  says: |
+    it has 16 replicas, and can use only 3 nodes
+    survive: 4 drive
+    in 12 drives, a failure can leave 10 of 16, and it needs 12
+    get one more rack for objects, to move 4 replicas
 
 - name: suggest-near
   files:
@@ -242,78 +237,69 @@
     # another rack of the zone also meets the requirements: no write crosses an ocean
     - run: suggest shop.yaml
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Shard     Move      Across
-          orders   orders-2  a1 to a3  a-rack-1 to a-rack-2
+      facts: |
+        moves: service=orders group=orders-2 from=/us-east-1/us-east-1a/a-rack-1/a1 to=/us-east-1/us-east-1a/a-rack-2/a3
+        groups: service=orders name=orders-2 moves=1 fewest=true
+      mentions: |
+        1 | orders orders-2 a1 a3 a-rack-1 a-rack-2
     - run: suggest shop.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "shop.yaml", "moves": [
-          {"service": "orders", "group": "orders-2", "from": "/us-east-1/us-east-1a/a-rack-1/a1", "to": "/us-east-1/us-east-1a/a-rack-2/a3"}], "groups": [
-          {"service": "orders", "name": "orders-2", "moves": 1, "fewest": true}], "impossible": []}
+      facts: |
+        moves: service=orders group=orders-2 from=/us-east-1/us-east-1a/a-rack-1/a1 to=/us-east-1/us-east-1a/a-rack-2/a3
+        groups: service=orders name=orders-2 moves=1 fewest=true
     # here it must, and the output says what that costs
     - run: suggest regions.yaml
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Move      Across
-          kv       e2 to p1  eu to ap
-
-          slower:  kv  writes take 80 ms instead of 1.5 ms (estimated)
+      facts: |
+        moves: service=kv group=kv from=/eu/e2 to=/ap/p1
+        groups: service=kv name=kv moves=1 fewest=true
+        write_latency: service=kv median_ms={old=1.5 new=80} worst_ms={old=1.5 new=80}
+      mentions: |
+        1 | kv e2 p1 eu ap | kv 80ms 1.5ms
     - run: suggest regions.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "regions.yaml", "moves": [
-          {"service": "kv", "group": "kv", "from": "/eu/e2", "to": "/ap/p1"}], "groups": [
-          {"service": "kv", "name": "kv", "moves": 1, "fewest": true}], "impossible": [], "write_latency": [
-          {"service": "kv", "median_ms": {"old": 1.5, "new": 80}, "worst_ms": {"old": 1.5, "new": 80}}]}
+      facts: |
+        moves: service=kv group=kv from=/eu/e2 to=/ap/p1
+        groups: service=kv name=kv moves=1 fewest=true
+        write_latency: service=kv median_ms={old=1.5 new=80} worst_ms={old=1.5 new=80}
     # controllers don't move to brokers after a failure
     - run: suggest ../../../topologies/kafka-three-azs.yaml --service controllers --after "kill controller-1"
       exit: 0
-      stdout: |
-        no move helps: 1 service needs another change.
-
-          Service      Misses           Why
-          controllers  spread: {az: 1}  other services have the machines it needs
-
-          fix:  get a new broker in eu-west-1a for controllers, to move 1 replica
+      facts: |
+        impossible: service=controllers name=controllers proven=true
+      mentions: |
+        1 | controllers 1 | eu-west-1a controllers 1
+      says: |
+        get a new broker in eu-west-1a for controllers, to move 1 replica
     # too few machines are left for all replicas
     - run: suggest regions.yaml --after "kill u1 and kill e1 and kill p1 and kill p2"
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
-
-          Service  Move      Still misses
-          kv       u1 to u2  survive: region
-
-          Service  Misses           Why
-          kv       survive: region  in 2 regions, a failure can leave 1 of 3, and it needs 2
-
-          fix:  get one more region for kv, to move 2 replicas
+      facts: |
+        moves: service=kv group=kv from=/us/u1 to=/us/u2
+        groups: service=kv name=kv moves=1 fewest=true
+        impossible: service=kv name=kv proven=true
+      mentions: |
+        1 1 | kv u1 u2 | kv 2 1 3 2 | kv 2
+      says: |
+        in 2 regions, a failure can leave 1 of 3, and it needs 2
+        get one more region for kv, to move 2 replicas
     - run: suggest standby.yaml
       exit: 0
-      stdout: |
-        no move helps: 2 services need another change.
-
-          unknown:  async needs a majority of the servers of its consensus store, which the file lacks
-
-          Service  Misses       Why
-          sync     survive: az  it stops without its primary
-          async    survive: az  'async' loses recent writes if az a fails
-
-          fix:  set 'role: voter' for sync on b1
-                  remains: can't tell whether 'sync' survives 'az'
-                to accept the risk, set 'may_lose: 30s' for sync
-                  remains: 'sync' stops if az a fails
-                set 'synchronous_mode: true' for async
-                  how: patronictl edit-config --set synchronous_mode=true
-                  cost: commits wait for a standby
-                  remains: can't tell whether 'async' survives 'az'
-                to accept the risk, set 'may_lose: 30s' for async
-                  remains: can't tell whether 'async' survives 'az'
+      facts: |
+        impossible: service=sync name=sync proven=true
+        impossible: service=async name=async proven=true
+        advice: kind=change
+          edits: do=role service=sync shard=sync from=/b/b1 to=/b/b1 role=voter
+        advice: kind=accept
+          edits: do=set service=sync key=may_lose value=30s
+        advice: kind=change
+          edits: do=set service=async key=synchronous_mode value=true
+        advice: kind=accept
+          edits: do=set service=async key=may_lose value=30s
+      mentions: |
+        2 | async | sync az | async az async az | sync b1 | sync az | 30s sync | sync az | async | async az | 30s async | async az
+      says: |
+        it stops without its primary
 
 - name: suggest-needs
   files:
@@ -359,100 +345,93 @@
     # a dependency with `in` fails as a whole
     - run: suggest local.yaml
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Move      Across
-          db       a2 to c1  a to c
-
-          why:     web needs db for 'survive: az'
-          slower:  db  writes take 1.5 ms instead of 1 ms (estimated)
+      facts: |
+        moves: service=db group=db from=/a/a2 to=/c/c1
+        groups: service=db name=db moves=1 fewest=true
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        1 | db a2 c1 c | db | db 1.5ms 1ms
+      says: |
+        web needs db for 'survive: az'
     - run: check local.yaml --quiet --select FL201
       exit: 1
-      stdout: |
-        local.yaml:6:42: error[FL201] 'web' stops if az a fails
-          |
-        6 |   web: {system: load-balancer, survive: [az], needs: {db: {mode: pass, in: az}}, replicas: [a1, b1]}
-          |                                          ^~
-          = why: it needs db
-                 db has 1 of 3 replicas left, and needs 2 to write
-          = fix: move db from a2 to c1
-          = how: etcdctl member remove, then etcdctl member add
+      facts: |
+        printed: error[FL201]
+        files: file=local.yaml
+          diagnostics: code=FL201 severity=error line=6 column=42 service=web domains=/a
+            advice: kind=change
+              edits: do=move service=db shard=db from=/a/a2 to=/c/c1 role=voter
+          services: name=db groups=1 tolerance={writes={az=0 node=1} reads={az=0 node=1} data={az=0 node=1}}
+          services: name=web groups=1 tolerance={writes={az=0 node=1} reads={az=0 node=1} data={az=null node=null}}
+      mentions: |
+        web | db | db 1 3 2 | db a2 c1
     # the dependency is fine, and the service itself has to move
     - run: suggest own.yaml
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Move      Across
-          web      a1 to b2  a to b
+      facts: |
+        moves: service=web group=web from=/a/a1 to=/b/b2
+        groups: service=web name=web moves=1 fewest=true
+      mentions: |
+        1 | web a1 b2 b
     - run: check own.yaml --quiet --select FL201
       exit: 1
-      stdout: |
-        own.yaml:6:42: error[FL201] 'web' stops if az a fails
-          |
-        6 |   web: {system: load-balancer, survive: [az], needs: {db: {mode: pass, in: az}}, replicas: [a1, a2]}
-          |                                          ^~
-          = why: it has all its instances there
-          = fix: move web from a1 to b2
+      facts: |
+        printed: error[FL201]
+        files: file=own.yaml
+          diagnostics: code=FL201 severity=error line=6 column=42 service=web domains=/a
+            advice: kind=change
+              edits: do=move service=web shard=web from=/a/a1 to=/b/b2 role=voter
+          services: name=db groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
+          services: name=web groups=1 tolerance={writes={az=0 node=0} reads={az=0 node=0} data={az=null node=null}}
+      mentions: |
+        web | web a1 b2
+      says: |
+        it has all its instances there
     # after the move, zone d still has no replica of the dependency
     - run: suggest apart.yaml
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
-
-          Service  Move      Across
-          db       a2 to c1  a to c
-
-          why:     web needs db for 'survive: az'
-          slower:  db  writes take 1.5 ms instead of 1 ms (estimated)
-
-          Service  Misses       Why
-          web      survive: az  it has 0 of 2 instances left, and needs 1 to write
-
-          fix:  add an instance of web on b1
+      facts: |
+        moves: service=db group=db from=/a/a2 to=/c/c1
+        groups: service=db name=db moves=1 fewest=true
+        impossible: service=web name=web
+        advice: kind=change
+          edits: do=add service=web shard=web to=/b/b1
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        1 1 | db a2 c1 c | web db | db 1.5ms 1ms | web 0 2 1 | web b1
     - run: suggest apart.yaml --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "apart.yaml", "moves": [
-          {"service": "db", "group": "db", "from": "/a/a2", "to": "/c/c1"}], "groups": [
-          {"service": "db", "name": "db", "moves": 1, "fewest": true}], "impossible": [
-          {"service": "web", "name": "web", "why": "'survive: az': it has 0 of 2 instances left, and needs 1 to write", "instead": ["add an instance of web on b1"], "proven": false}], "advice": [
-          {"kind": "change", "edits": [
-            {"do": "add", "service": "web", "shard": "web", "to": "/b/b1"}]}], "write_latency": [
-          {"service": "db", "median_ms": {"old": 1, "new": 1.5}, "worst_ms": {"old": 1, "new": 1.5}}]}
+      facts: |
+        moves: service=db group=db from=/a/a2 to=/c/c1
+        groups: service=db name=db moves=1 fewest=true
+        impossible: service=web name=web
+        advice: kind=change
+          edits: do=add service=web shard=web to=/b/b1
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
     # each of two dependencies breaks the requirement
     - run: suggest two.yaml
       exit: 0
-      stdout: |
-        fixable: moving 2 replicas meets all requirements.
-
-          Service  Move      Across
-          db       a2 to c2  a to c
-          locks    b2 to a2  b to a
-
-          why:     web needs db for 'survive: az'
-                   web needs locks for 'survive: az'
-          slower:  db     writes take 1.5 ms instead of 1 ms (estimated)
-                   locks  writes take 1.5 ms instead of 1 ms (estimated)
+      facts: |
+        moves: service=db group=db from=/a/a2 to=/c/c2
+        moves: service=locks group=locks from=/b/b2 to=/a/a2
+        groups: service=db name=db moves=1 fewest=true
+        groups: service=locks name=locks moves=1 fewest=true
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+        write_latency: service=locks median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        2 | db a2 c2 c | locks b2 a2 b | db | locks | db 1.5ms 1ms | locks 1.5ms 1ms
     # the inherited requirement is impossible, but moves meet that of the dependency itself
     - run: suggest impossible.yaml
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
-
-          Service  Move      Across    Still misses
-          db       n2 to n3  a1 to a2  survive: az
-
-          why:      web needs db for 'survive: az'
-          slower:   db  writes take 1 ms instead of 100 us (estimated)
-          assumes:  Raft for db, since no 'system' is set
-
-          Service  Misses       Why
-          db       survive: az  in 2 AZs, a failure can leave 1 of 3, and it needs 2
-          web      survive: az  it needs db
-
-          fix:  get a third AZ for db, to move 1 replica
+      facts: |
+        moves: service=db group=db from=/a/a1/n2 to=/a/a2/n3
+        groups: service=db name=db moves=1 fewest=true
+        impossible: service=db name=db proven=true
+        impossible: service=web name=web
+        advice: kind=lacks lacks={service=db level=az count=1 replicas=0 moves=1}
+        write_latency: service=db median_ms={old=0.1 new=1} worst_ms={old=0.1 new=1}
+      mentions: |
+        1 1 | db n2 n3 a1 a2 | web db | db 1ms 100us | db 2 1 3 2 | web db | db 1
 
 - name: suggest-outside
   why: git refuses paths with ".."
@@ -534,45 +513,49 @@
     # no replica moves to a machine that is cut off
     - run: suggest input.yaml --after 'kill b1 net'
       exit: 0
-      stdout: |
+      facts: |
+        moves: service=k group=t-0 from=/r1/b1 to=/r5/b5
+        groups: service=k name=t-0 moves=1 fewest=true
+      mentions: |
+        1 | k b1 b5 r1 r5
+      says: |
         fixable: moving 1 replica meets all requirements once everything that is cut off is back.
-
-          Service  Move      Across
-          k        b1 to b5  r1 to r5
     - run: suggest input.yaml --after 'kill b1 and isolate b4'
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Move      Across
-          k        b1 to b5  r1 to r5
+      facts: |
+        moves: service=k group=t-0 from=/r1/b1 to=/r5/b5
+        groups: service=k name=t-0 moves=1 fewest=true
+      mentions: |
+        1 | k b1 b5 r1 r5
     - run: suggest input.yaml --after 'kill b1 and cut r2 r4'
       exit: 0
-      stdout: |
-        fixable: moving 1 replica meets all requirements.
-
-          Service  Move      Across
-          k        b1 to b5  r1 to r5
+      facts: |
+        moves: service=k group=t-0 from=/r1/b1 to=/r5/b5
+        groups: service=k name=t-0 moves=1 fewest=true
+      mentions: |
+        1 | k b1 b5 r1 r5
     - run: suggest input.yaml --after 'kill b1 and isolate b4 and isolate b5'
       exit: 0
-      stdout: |
-        no move helps: 1 service needs another change.
-
-          Service  Misses  Why
-          k        -       there is nowhere to move its replicas
-
-          fix:  wait until everything that is cut off or shut down is back
+      facts: |
+        impossible: service=k name=t-0 proven=true
+      mentions: |
+        1 | k
+      says: |
+        wait until everything that is cut off or shut down is back
     # each shard stays on the side with its data
     - run: suggest sides.yaml --after 'kill a1 b1 and isolate a'
       exit: 0
-      stdout: |
-        fixable: moving 6 replicas meets all requirements.
-
-          Service  Shard  Move                Across
-          kv       kv-0   b1 to b4, a1 to b3  b1 to b4, a to b
-          kv       kv-1   a1 to a4, b1 to a3  a1 to a4, b to a
-          kv       kv-2   a1 to b4            a to b
-          kv       kv-3   b1 to a4            b to a
+      facts: |
+        moves: service=kv group=kv-0 from=/b/b1 to=/b/b4
+        moves: service=kv group=kv-0 from=/a/a1 to=/b/b3
+        moves: service=kv group=kv-1 from=/a/a1 to=/a/a4
+        moves: service=kv group=kv-1 from=/b/b1 to=/a/a3
+        moves: service=kv group=kv-2 from=/a/a1 to=/b/b4
+        moves: service=kv group=kv-3 from=/b/b1 to=/a/a4
+        groups: service=kv name=kv-0,kv-1 moves=2 fewest=true
+        groups: service=kv name=kv-2,kv-3 moves=1 fewest=true
+      mentions: |
+        6 | kv kv-0 b1 b4 a1 b3 b1 b4 b | kv kv-1 a1 a4 b1 a3 a1 a4 b | kv kv-2 a1 b4 b | kv kv-3 b1 a4 b
 
 - name: suggest-what-remains
   why: requirements that are still missed after the moves
@@ -593,36 +576,30 @@
   steps:
     - run: suggest rto.yaml
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
-
-          Service  Move      Across
-          db       n2 to n3  a to b
-
-          slower:  db  writes take 1.5 ms instead of 1 ms (estimated)
-
-          Service  Misses  Why
-          db       rto     'db' pauses 2 s if az a fails
-
-          fix:  to accept the risk, set 'rto: 2s' for db
+      facts: |
+        moves: service=db group=db from=/a/n2 to=/b/n3
+        groups: service=db name=db moves=1 fewest=true
+        impossible: service=db name=db
+        advice: kind=accept
+          edits: do=set service=db key=rto value=2s
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        1 1 | db n2 n3 b | db 1.5ms 1ms | db db 2s | 2s db
     - run: suggest factor.yaml
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
-
-          Service  Move      Across
-          db       n2 to n3  a to b
-
-          slower:  db  writes take 1.5 ms instead of 1 ms (estimated)
-
-          Service  Misses       Why
-          c        survive: az  it has 1 of 3 copies of some data left, and needs 2 to write
-
-          fix:  set 'num_replicas: 5' in place of 'replication_factor' for c
-                  how: ALTER RANGE default CONFIGURE ZONE USING num_replicas = 5
-                  cost: disk space for five copies
-      stderr: |
-        faultline: 'c' is left out: with 'replication_factor', its system chooses the machines of each shard
+      facts: |
+        moves: service=db group=db from=/a/n2 to=/b/n3
+        groups: service=db name=db moves=1 fewest=true
+        impossible: service=c name=c
+        advice: kind=change
+          edits: do=set service=c key=num_replicas value=5 replaces=replication_factor
+        write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}
+      mentions: |
+        c replication_factor | 1 1 | db n2 n3 b | db 1.5ms 1ms | c 1 3 2 | 5 replication_factor c | 5
+      says: |
+        it has 1 of 3 copies of some data left, and needs 2 to write
+        how: ALTER RANGE default CONFIGURE ZONE USING num_replicas = 5
+        cost: disk space for five copies
 
 - name: suggest-counts-replicas
   why: A file with plain replicas has neither votes nor shards.

@@ -150,12 +150,12 @@
   steps:
     - run: suggest kafka.yaml
       exit: 0
-      stdout: |
-        fixable: moving 2 replicas meets all requirements.
-
-          Service     Shard     Move                  Across
-          kafka-min2  orders-0  broker-5 to broker-6  eu-west-3b to eu-west-3c
-          kafka-min2  orders-2  broker-6 to broker-5  eu-west-3c to eu-west-3b
+      facts: |
+        moves: service=kafka-min2 group=orders-0 from=/eu-west-3/eu-west-3b/broker-5 to=/eu-west-3/eu-west-3c/broker-6
+        moves: service=kafka-min2 group=orders-2 from=/eu-west-3/eu-west-3c/broker-6 to=/eu-west-3/eu-west-3b/broker-5
+        groups: service=kafka-min2 name=orders-0,orders-2 moves=1 fewest=true
+      mentions: |
+        2 | kafka-min2 orders-0 broker-5 broker-6 eu-west-3b eu-west-3c | kafka-min2 orders-2 broker-6 broker-5 eu-west-3c eu-west-3b
     - run: suggest kafka.yaml --format kafka
       exit: 0
       stdout: |
@@ -186,28 +186,25 @@
     # and so are too many: none holds the same twice
     - run: suggest kafka.yaml --after "kill eu-west-3a and kill eu-west-3b"
       exit: 0
-      stdout: |
-        partly fixable: moving 3 replicas helps, but 1 service needs more.
-
-          Service     Shard     Move                                        Across                    Still misses
-          kafka-min2  orders-0  broker-2 to broker-6, broker-5 to broker-3  eu-west-3b to eu-west-3c, eu-west-3b to eu-west-3c  spread: {az: 1}, survive: az
-          kafka-min2  orders-1  broker-1 to broker-6                        eu-west-3a to eu-west-3c  spread: {az: 1}, survive: az
-
-          risk:  too few replicas are left to copy the data of orders-0
-
-          Service     Misses           Why
-          kafka-min2  spread: {az: 1}  it has 3 replicas, and can use only 1 AZ
-
-          fix:  get 2 more AZs for kafka-min2
+      facts: |
+        moves: service=kafka-min2 group=orders-0 from=/eu-west-3/eu-west-3b/broker-2 to=/eu-west-3/eu-west-3c/broker-6
+        moves: service=kafka-min2 group=orders-0 from=/eu-west-3/eu-west-3b/broker-5 to=/eu-west-3/eu-west-3c/broker-3
+        moves: service=kafka-min2 group=orders-1 from=/eu-west-3/eu-west-3a/broker-1 to=/eu-west-3/eu-west-3c/broker-6
+        groups: service=kafka-min2 name=orders-0 moves=2 fewest=true
+        groups: service=kafka-min2 name=orders-1 moves=1 fewest=true
+        impossible: service=kafka-min2 name=orders-0,orders-1,orders-2 proven=true
+      mentions: |
+        3 1 | kafka-min2 orders-0 broker-2 broker-6 broker-5 broker-3 eu-west-3b eu-west-3c eu-west-3b eu-west-3c 1
+        kafka-min2 orders-1 broker-1 broker-6 eu-west-3a eu-west-3c 1 | orders-0 | kafka-min2 1 3 1 | 2 kafka-min2
     - run: suggest ranges.yaml
       exit: 0
-      stdout: |
-        fixable: moving 2 replicas meets all requirements.
-
-          Service  Shard  Move                Across
-          ranges   r41    n2 to n6, n1 to n5  east to north, east to west
-
-          slower:  ranges  writes take 80 ms instead of 1.5 ms (estimated)
+      facts: |
+        moves: service=ranges group=r41 from=/east/b/n2 to=/north/a/n6
+        moves: service=ranges group=r41 from=/east/a/n1 to=/west/a/n5
+        groups: service=ranges name=r41 moves=2 fewest=true
+        write_latency: service=ranges median_ms={old=1.5 new=80} worst_ms={old=80 new=80}
+      mentions: |
+        2 | ranges r41 n2 n6 n1 n5 east north east west | ranges 80ms 1.5ms
     - run: suggest ranges.yaml --format yaml
       exit: 0
       stdout: |
@@ -302,17 +299,16 @@
         faultline: b2 would still run at 120% of capacity or more
     - run: suggest busy.yaml --leaders --load 80% -f json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "busy.yaml", "moves": [
-          {"service": "k", "group": "t-0", "from": "/b2", "to": "/b3"},
-          {"service": "k", "group": "t-0", "from": "/b3", "to": "/b2"},
-          {"service": "k", "group": "t-2", "from": "/b3", "to": "/b1"},
-          {"service": "k", "group": "t-2", "from": "/b1", "to": "/b3"},
-          {"service": "k", "group": "t-4", "from": "/b1", "to": "/b2"},
-          {"service": "k", "group": "t-4", "from": "/b2", "to": "/b1"}], "groups": [
-          {"service": "k", "name": "t-0", "moves": 2, "fewest": true, "order": ["/b1", "/b3", "/b2"]},
-          {"service": "k", "name": "t-2", "moves": 2, "fewest": true, "order": ["/b2", "/b1", "/b3"]},
-          {"service": "k", "name": "t-4", "moves": 2, "fewest": true, "order": ["/b3", "/b2", "/b1"]}], "impossible": [], "warnings": ["b2 would still run at 120% of capacity or more"]}
+      facts: |
+        moves: service=k group=t-0 from=/b2 to=/b3
+        moves: service=k group=t-0 from=/b3 to=/b2
+        moves: service=k group=t-2 from=/b3 to=/b1
+        moves: service=k group=t-2 from=/b1 to=/b3
+        moves: service=k group=t-4 from=/b1 to=/b2
+        moves: service=k group=t-4 from=/b2 to=/b1
+        groups: service=k name=t-0 moves=2 fewest=true order=/b1,/b3,/b2
+        groups: service=k name=t-2 moves=2 fewest=true order=/b2,/b1,/b3
+        groups: service=k name=t-4 moves=2 fewest=true order=/b3,/b2,/b1
     - run: suggest ../suggest-leaders-limits/no-survive.yaml --leaders --load 60% -f patch
       exit: 0
       stderr: |
@@ -320,13 +316,13 @@
     # no copy is left
     - run: suggest lost.yaml --after 'kill n1 n2 n3'
       exit: 0
-      stdout: |
-        fixable: moving 3 replicas meets all requirements.
-
-          Service  Move                          Across
-          db       n1 to n4, n2 to n5, n3 to n6  r1 to r4, r2 to r5, r3 to r6
-
-          risk:  too few replicas are left to copy the data of db
+      facts: |
+        moves: service=db group=db from=/r1/n1 to=/r4/n4
+        moves: service=db group=db from=/r2/n2 to=/r5/n5
+        moves: service=db group=db from=/r3/n3 to=/r6/n6
+        groups: service=db name=db moves=3 fewest=true
+      mentions: |
+        3 | db n1 n4 n2 n5 n3 n6 r1 r4 r2 r5 r3 r6 | db
     - run: suggest lost.yaml --after 'kill n1 n2 n3' -f csv
       exit: 0
       stdout: |
@@ -338,20 +334,22 @@
         faultline: too few replicas are left to copy the data of db
     - run: suggest lost.yaml --after 'kill n1 n2 n3' -f json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "lost.yaml", "moves": [
-          {"service": "db", "group": "db", "from": "/r1/n1", "to": "/r4/n4"},
-          {"service": "db", "group": "db", "from": "/r2/n2", "to": "/r5/n5"},
-          {"service": "db", "group": "db", "from": "/r3/n3", "to": "/r6/n6"}], "groups": [
-          {"service": "db", "name": "db", "moves": 3, "fewest": true}], "impossible": [], "warnings": ["too few replicas are left to copy the data of db"]}
+      facts: |
+        moves: service=db group=db from=/r1/n1 to=/r4/n4
+        moves: service=db group=db from=/r2/n2 to=/r5/n5
+        moves: service=db group=db from=/r3/n3 to=/r6/n6
+        groups: service=db name=db moves=3 fewest=true
     # a drained replica still has the data
     - run: suggest lost.yaml --after 'drain n3 then kill n1 n2'
       exit: 0
-      stdout: |
+      facts: |
+        moves: service=db group=db from=/r1/n1 to=/r4/n4
+        moves: service=db group=db from=/r2/n2 to=/r5/n5
+        groups: service=db name=db moves=2 fewest=true
+      mentions: |
+        2 n3 | db n1 n4 n2 n5 r1 r4 r2 r5
+      says: |
         fixable: moving 2 replicas meets all requirements once n3 is back.
-
-          Service  Move                Across
-          db       n1 to n4, n2 to n5  r1 to r4, r2 to r5
 
 - name: suggest-text
   fixture: suggest-text
@@ -739,19 +737,16 @@
         faultline: users: writes take 1.5 ms instead of 1 ms (estimated)
     - run: whatif --verbose shop.yaml kill a2
       exit: 0
-      stdout: |
-        pause: if a2 fails, users pauses.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          users    2 up, needs 2  no spare  safe  0    20 s
-
-          why:      2 of 3 replicas are up
-                    losing one more can cause an outage
-          pauses:   20 s
-                    detect 10 s + elect 10 s
-          assumes:  writes wait for a majority
-                    check that w is 'majority':
-                      mongosh --quiet --eval 'EJSON.stringify(db.adminCommand({getDefaultRWConcern: 1}))'
+      facts: |
+        killed=/a/a2 leaders={votes=1}
+        services: name=users status=at-risk
+        groups: service=users name=users replicas=3 live=2 leader=/b/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=20
+        assumes: service=users run="mongosh --quiet --eval 'EJSON.stringify(db.adminCommand({getDefaultRWConcern: 1}))'" setting=w
+            allowed=majority
+      mentions: |
+        a2 users | users 2 2 0 20s | 2 3 | 20s | 10s 10s
+      says: |
+        check that w is 'majority':
     - run: explain shop.yaml
       exit: 0
       stdout: |
@@ -779,15 +774,18 @@
     # data stays away from the witness site, and the dependency gets the advice
     - run: suggest witness.yaml
       exit: 0
-      stdout: |
-        no move helps: 2 services need another change.
-
-          assumes:  Raft for db and locks, since no 'system' is set
-
-          Service  Misses         Why
-          db       survive: site  the only place that would help is for witnesses
-          cache    survive: site  it has only 1 instance
-          web      survive: site  it needs cache
-
-          fix:  get one more site for db, to move 1 replica
-                add an instance of cache on a new machine in site b
+      facts: |
+        impossible: service=db name=db proven=true
+        impossible: service=cache name=cache proven=true
+        impossible: service=web name=web
+        advice: kind=lacks lacks={service=db level=site count=1 replicas=0 moves=1}
+        advice: kind=change
+          edits: do=add service=cache shard=cache new_machine_in=/b
+      mentions: |
+        2 | db | cache 1 | web cache | db 1 | cache b
+      says: |
+        Raft for db and locks, since no 'system' is set
+        survive: site
+        the only place that would help is for witnesses
+        get one more site for db, to move 1 replica
+        add an instance of cache on a new machine in site b

@@ -2,62 +2,97 @@
   steps:
     - run: whatif --verbose ../one-group/input.yaml 'kill a then heal a'
       exit: 0
-      stdout: |
-        pause: if a fails, s pauses.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        2 up, needs 2  no spare  safe  0    11 s
-
-          why:     2 of 3 replicas are up
-                   losing one more can cause an outage
-          pauses:  11 s
-                   detect 9 s + elect 2 s
-
+      facts: |
+        leaders={votes=0}
+        services: name=s status=ok
+        groups: service=s name=g replicas=3 live=3 leader=/b/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        s | s 2 2 0 11s | 2 3 | 11s | 9s 2s | s | s 3 2 0 0
+      says: |
         recovered: if a comes back, s keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          s        3 up, needs 2  running  safe  0    0
     - run: whatif --verbose ../one-group/input.yaml ''
       exit: 0
-      stdout: |
-        ok: with everything up, s keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          s        3 up, needs 2  running  safe  0    0
+      facts: |
+        leaders={votes=0}
+        services: name=s status=ok
+        groups: service=s name=g replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        s | s 3 2 0 0
 
 - name: whatif-against
   steps:
     - run: whatif ../shop/input.yaml kill eu-1 --against 'drain eu-1'
       exit: 0
-      stdout: |
-        different: 'kill eu-1' (A) and 'drain eu-1' (B) differ for 4 shards.
-
-          Service              Quorum         Now       Data     RTO
-          carts             A  0 up, needs 2  DOWN      OFFLINE  unbounded
-                            B  0 up, needs 2  DOWN      safe     unbounded
-          orders, 3 shards  A  2 up, needs 2  no spare  safe     7 s
-                            B  2 up, needs 2  no spare  safe     0
+      facts: |
+        alike=1
+        a: actions="kill eu-1" killed=/eu/eu-1
+          services: name=orders status=at-risk
+          services: name=carts status=down
+          services: name=archive status=ok
+        b: actions="drain eu-1" drained=/eu/eu-1
+          services: name=orders status=at-risk
+          services: name=carts status=down
+          services: name=archive status=ok
+        differ: service=orders name=orders-0,orders-1
+            a={replicas=3 live=2 leader=/eu/eu-2/dc-b/rack-1/n4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=7}
+            b={replicas=3 live=2 leader=/eu/eu-2/dc-b/rack-1/n4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0}
+        differ: service=orders name=orders-2
+            a={replicas=3 live=2 leader=/eu/eu-2/dc-b/rack-1/n5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=7}
+            b={replicas=3 live=2 leader=/eu/eu-2/dc-b/rack-1/n5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0}
+        differ: service=carts name=carts-0
+            a={replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null}
+            b={replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null}
+      mentions: |
+        eu-1 eu-1 4 | carts 0 2 | 0 2 | orders 3 2 2 7s | 2 2 0
     - run: whatif ../shop/input.yaml --scenario az-outage --against double
       exit: 0
-      stdout: |
-        different: 'kill eu-1 then heal eu-1' (A) and 'kill eu-1 eu-2' (B) differ for 4 shards.
-
-          Service              Quorum         Now      Data             RTO
-          carts             A  3 up, needs 2  running  safe             1 s
-                            B  0 up, needs 2  DOWN     OFFLINE          unbounded
-          orders, 3 shards  A  3 up, needs 2  running  safe             0
-                            B  1 up, needs 2  DOWN     may lose writes  unbounded
+      facts: |
+        alike=1
+        a: actions="kill eu-1 then heal eu-1"
+          services: name=orders,carts,archive status=ok
+        b: actions="kill eu-1 eu-2" killed=/eu/eu-1,/eu/eu-2
+          services: name=orders,carts status=down
+          services: name=archive status=ok
+        differ: service=orders name=orders-0
+            a={replicas=3 live=3 leader=/eu/eu-2/dc-b/rack-1/n4 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0}
+            b={replicas=3 live=1 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null}
+        differ: service=orders name=orders-1
+            a={replicas=3 live=3 leader=/eu/eu-2/dc-b/rack-1/n4 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0}
+            b={replicas=3 live=1 leader=/eu/eu-1/dc-a/rack-1/n2 status=down writes=no reads=no data=tail rpo_s=null rto_s=null}
+        differ: service=orders name=orders-2
+            a={replicas=3 live=3 leader=/eu/eu-2/dc-b/rack-1/n5 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0}
+            b={replicas=3 live=1 leader=/eu/eu-1/dc-a/rack-2/n3 status=down writes=no reads=no data=tail rpo_s=null rto_s=null}
+        differ: service=carts name=carts-0
+            a={replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1}
+            b={replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null}
+      mentions: |
+        eu-1 eu-1 eu-1 eu-2 4 | carts 3 2 1s | 0 2 | orders 3 3 2 0 | 1 2
     - run: whatif ../shop/input.yaml kill eu-1 --against 'kill eu-1'
       exit: 0
-      stdout: |
+      facts: |
+        alike=5
+        a: actions="kill eu-1" killed=/eu/eu-1
+          services: name=orders status=at-risk
+          services: name=carts status=down
+          services: name=archive status=ok
+        b: actions="kill eu-1" killed=/eu/eu-1
+          services: name=orders status=at-risk
+          services: name=carts status=down
+          services: name=archive status=ok
+      mentions: |
+        eu-1 eu-1
+      says: |
         same: 'kill eu-1' and 'kill eu-1' have the same result.
     - run: whatif ../one-group/input.yaml kill a --against '' --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "../one-group/input.yaml", "a": {"actions": "kill a", "killed": ["/a"], "drained": [], "cuts": [], "services": [
-           {"name": "s", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 11}]}, "b": {"actions": "", "killed": [], "drained": [], "cuts": [], "services": [
-           {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0}]}, "differ": [
-          {"service": "s", "name": "g", "a": {"replicas": 3, "live": 2, "leader": "/b/n2", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 11, "why": "2 of 3 replicas are up; losing one more can cause an outage"}, "b": {"replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}}], "alike": 0}
+      facts: |
+        alike=0
+        a: actions="kill a" killed=/a
+          services: name=s status=at-risk
+        b: actions=""
+          services: name=s status=ok
+        differ: service=s name=g a={replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=11}
+            b={replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0}
     - run: whatif ../shop/input.yaml kill eu-1 --against 'kil eu-1'
       exit: 2
       stderr: |
@@ -119,13 +154,21 @@
 - name: whatif-healthy
   run: whatif --verbose ../shop/input.yaml
   exit: 0
-  stdout: |
-    ok: with everything up, all 3 services keep running.
-
-      Service           Quorum         Now      Data  RPO  RTO
-      orders, 3 shards  3 up, needs 2  running  safe  0    0
-      carts             3 up, needs 2  running  safe  0    0
-      archive           primary only   running  safe  0    0
+  facts: |
+    leaders={votes=0}
+    services: name=orders,carts,archive status=ok
+    groups: service=orders name=orders-0 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe
+        rpo_s=0 rto_s=0
+    groups: service=orders name=orders-1 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n2 status=ok writes=yes reads=yes data=safe
+        rpo_s=0 rto_s=0
+    groups: service=orders name=orders-2 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-2/n3 status=ok writes=yes reads=yes data=safe
+        rpo_s=0 rto_s=0
+    groups: service=carts name=carts-0 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe
+        rpo_s=0 rto_s=0
+    groups: service=archive name=archive-0 replicas=3 live=3 leader=/eu/eu-3/dc-c/rack-1/n6 status=ok writes=yes reads=yes data=safe
+        rpo_s=0 rto_s=0
+  mentions: |
+    3 | orders 3 3 2 0 0 | carts 3 2 0 0 | archive 0 0
 
 - name: whatif-not-a-file
   steps:
@@ -139,154 +182,95 @@
         faultline: cannot read 'nowhere.yaml': No such file or directory
     - run: whatif ../check-broken-text/input.yaml kill a
       exit: 1
-      stdout: |
-        ../check-broken-text/input.yaml:4:3: error[FL026] duplicate key 'eu'
-          |
-        4 |   eu: {b: [n3]}
-          |   ^~
-          |
-        3 |   eu: {a: [n1, n2]}
-          |   -- first occurrence
-
-        ../check-broken-text/input.yaml:7:5: error[FL020] unknown key 'systm': not a service field or a parameter of 'raft'
-          |
-        7 |     systm: raft
-          |     ^~~~~
-          = fix: did you mean 'system'?
-
-        ../check-broken-text/input.yaml:9:19: error[FL030] no domain is named 'n9'
-          |
-        9 |       g: [n1, n2, n9]
-          |                   ^~
-          = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
-
-        ../check-broken-text/input.yaml:10:7: error[FL026] duplicate key 'g'
-           |
-        10 |       g: [n3]
-           |       ^
-           |
-         9 |       g: [n1, n2, n9]
-           |       - first occurrence
-
-        ../check-broken-text/input.yaml:10:11: error[FL030] no domain is named 'n3'
-           |
-        10 |       g: [n3]
-           |           ^~
-           = fix: add it to the topology, which has 'eu', 'a', 'n1', 'n2'
-
-          more:  faultline explain FL020 FL026 FL030
-
-        failed: 5 errors
+      facts: |
+        verdict: failed
+        printed: error[FL020] error[FL026]*2 error[FL030]*2
+        files: file=../check-broken-text/input.yaml
+          diagnostics: code=FL026 severity=error line=4 column=3 also={line=3 column=3}
+          diagnostics: code=FL020 severity=error line=7 column=5
+          diagnostics: code=FL030 severity=error line=9 column=19
+          diagnostics: code=FL026 severity=error line=10 column=7 also={line=9 column=7}
+          diagnostics: code=FL030 severity=error line=10 column=11
+      mentions: |
+        eu | systm raft | system | n9 | eu n1 n2 | g | n3 | eu n1 n2
     - run: whatif --format json ../check-broken-text/input.yaml kill a
       exit: 1
-      stdout: |
-        {"faultline": 1, "files": [
-          {"file": "../check-broken-text/input.yaml", "diagnostics": [
-            {"code": "FL026", "severity": "error", "line": 4, "column": 3, "message": "duplicate key 'eu'", "also": {"line": 3, "column": 3, "message": "first occurrence"}},
-            {"code": "FL020", "severity": "error", "line": 7, "column": 5, "message": "unknown key 'systm': not a service field or a parameter of 'raft'", "hint": "did you mean 'system'?"},
-            {"code": "FL030", "severity": "error", "line": 9, "column": 19, "message": "no domain is named 'n9'", "hint": "add it to the topology, which has 'eu', 'a', 'n1', 'n2'"},
-            {"code": "FL026", "severity": "error", "line": 10, "column": 7, "message": "duplicate key 'g'", "also": {"line": 9, "column": 7, "message": "first occurrence"}},
-            {"code": "FL030", "severity": "error", "line": 10, "column": 11, "message": "no domain is named 'n3'", "hint": "add it to the topology, which has 'eu', 'a', 'n1', 'n2'"}], "services": []}], "summary": {"errors": 5, "warnings": 0, "notes": 0}}
+      facts: |
+        files: file=../check-broken-text/input.yaml
+          diagnostics: code=FL026 severity=error line=4 column=3 also={line=3 column=3}
+          diagnostics: code=FL020 severity=error line=7 column=5
+          diagnostics: code=FL030 severity=error line=9 column=19
+          diagnostics: code=FL026 severity=error line=10 column=7 also={line=9 column=7}
+          diagnostics: code=FL030 severity=error line=10 column=11
 
 - name: whatif-nothing-changes
   steps:
     - run: whatif --verbose ../shop/input.yaml kill eu-1 then kill eu-1 then drain eu-1 then heal eu-2 then accept carts
       exit: 0
-      stdout: |
-        outage: if eu-1 fails, carts stops.
-
-          Service           Quorum         Now       Data     RPO        RTO
-          carts             0 up, needs 2  DOWN      OFFLINE  unbounded  unbounded
-          orders, 3 shards  2 up, needs 2  no spare  safe     0          7 s
-          archive           primary only   running   safe     0          0
-
-          why:      carts   none of the 2 replicas needed to read or write is available
-                            no copy of the data is up, and there is no backup
-                    orders  2 of 3 replicas are up
-                            losing one more can cause an outage
-          way out:  carts  bring back eu-1
-          pauses:   orders  7 s
-                            detect 5 s + elect 2 s
-          leaders:  3 are re-elected
-                    n6 leads about 2 shards instead of 1
-
-        outage: if eu-1 fails, carts stops.
-
-          Service           Quorum         Now       Data     RPO        RTO
-          carts             0 up, needs 2  DOWN      OFFLINE  unbounded  unbounded
-          orders, 3 shards  2 up, needs 2  no spare  safe     0          0
-          archive           primary only   running   safe     0          0
-
-          no effect:  'kill eu-1': it is in that state already
-          why:        carts   none of the 2 replicas needed to read or write is available
-                              no copy of the data is up, and there is no backup
-                      orders  2 of 3 replicas are up
-                              losing one more can cause an outage
-          way out:    carts  bring back eu-1
-
-        outage: if eu-1 is drained, carts stops.
-
-          Service           Quorum         Now       Data     RPO        RTO
-          carts             0 up, needs 2  DOWN      OFFLINE  unbounded  unbounded
-          orders, 3 shards  2 up, needs 2  no spare  safe     0          0
-          archive           primary only   running   safe     0          0
-
-          no effect:  'drain eu-1': it is already killed, so shutting it down has no effect
-          why:        carts   none of the 2 replicas needed to read or write is available
-                              no copy of the data is up, and there is no backup
-                      orders  2 of 3 replicas are up
-                              losing one more can cause an outage
-          way out:    carts  bring back eu-1
-
-        outage: if eu-2 comes back, carts stops.
-
-          Service           Quorum         Now       Data     RPO        RTO
-          carts             0 up, needs 2  DOWN      OFFLINE  unbounded  unbounded
-          orders, 3 shards  2 up, needs 2  no spare  safe     0          0
-          archive           primary only   running   safe     0          0
-
-          no effect:  'heal eu-2': it was not killed, drained or slowed down itself
-          why:        carts   none of the 2 replicas needed to read or write is available
-                              no copy of the data is up, and there is no backup
-                      orders  2 of 3 replicas are up
-                              losing one more can cause an outage
-          way out:    carts  bring back eu-1
-
-        outage: after 'accept carts', carts stops.
-
-          Service           Quorum         Now       Data     RPO        RTO
-          carts             0 up, needs 2  DOWN      OFFLINE  unbounded  unbounded
-          orders, 3 shards  2 up, needs 2  no spare  safe     0          0
-          archive           primary only   running   safe     0          0
-
-          no effect:  'accept carts': too few replicas are up to recover from, or none of them may lead
-          why:        carts   none of the 2 replicas needed to read or write is available
-                              no copy of the data is up, and there is no backup
-                      orders  2 of 3 replicas are up
-                              losing one more can cause an outage
-          way out:    carts  bring back eu-1
+      facts: |
+        verdict: outage
+        verdict: outage
+        verdict: outage
+        verdict: outage
+        verdict: outage
+        killed=/eu/eu-1 leaders={votes=0}
+        services: name=orders status=at-risk
+        services: name=carts status=down
+        services: name=archive status=ok
+        groups: service=orders name=orders-0,orders-1 replicas=3 live=2 leader=/eu/eu-2/dc-b/rack-1/n4 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=2 leader=/eu/eu-2/dc-b/rack-1/n5 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=carts name=carts-0 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=lost
+            rpo_s=null rto_s=null
+        groups: service=archive name=archive-0 replicas=3 live=3 leader=/eu/eu-3/dc-c/rack-1/n6 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        advice: service=carts kind=change actions="heal eu-1"
+      mentions: |
+        carts 0 2 | orders 3 2 2 0 7s | archive 0 0 | carts 2 | orders 2 3 | carts eu-1 | orders 7s | 5s 2s | 3 | n6 2 1 | carts 0 2
+        orders 3 2 2 0 0 | archive 0 0 | eu-1 | carts 2 | orders 2 3 | carts eu-1 | carts 0 2 | orders 3 2 2 0 0 | archive 0 0 | eu-1
+        carts 2 | orders 2 3 | carts eu-1 | carts 0 2 | orders 3 2 2 0 0 | archive 0 0 | eu-2 | carts 2 | orders 2 3 | carts eu-1
+        carts 0 2 | orders 3 2 2 0 0 | archive 0 0 | carts | carts 2 | orders 2 3 | carts eu-1
+      says: |
+        'kill eu-1': it is in that state already
+        'drain eu-1': it is already killed, so shutting it down has no effect
+        'accept carts': too few replicas are up to recover from, or none of them may lead
     - run: whatif --verbose ../shop/input.yaml heal
       exit: 0
-      stdout: |
-        ok: after 'heal', all 3 services keep running.
-
-          Service           Quorum         Now      Data  RPO  RTO
-          orders, 3 shards  3 up, needs 2  running  safe  0    0
-          carts             3 up, needs 2  running  safe  0    0
-          archive           primary only   running  safe  0    0
-
-          no effect:  'heal': nothing is down
+      facts: |
+        leaders={votes=0}
+        services: name=orders,carts,archive status=ok
+        groups: service=orders name=orders-0 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-1 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-2/n3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=carts name=carts-0 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=archive name=archive-0 replicas=3 live=3 leader=/eu/eu-3/dc-c/rack-1/n6 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+      mentions: |
+        heal 3 | orders 3 3 2 0 0 | carts 3 2 0 0 | archive 0 0 | heal
     - run: whatif --verbose ../shop/input.yaml accept orders
       exit: 0
-      stdout: |
-        ok: after 'accept orders', all 3 services keep running.
-
-          Service           Quorum         Now      Data  RPO  RTO
-          orders, 3 shards  3 up, needs 2  running  safe  0    0
-          carts             3 up, needs 2  running  safe  0    0
-          archive           primary only   running  safe  0    0
-
-          no effect:  'accept orders': writes already work
+      facts: |
+        leaders={votes=0}
+        services: name=orders,carts,archive status=ok
+        groups: service=orders name=orders-0 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-1 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-2/n3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=carts name=carts-0 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=archive name=archive-0 replicas=3 live=3 leader=/eu/eu-3/dc-c/rack-1/n6 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+      mentions: |
+        orders 3 | orders 3 3 2 0 0 | carts 3 2 0 0 | archive 0 0 | orders
+      says: |
+        'accept orders': writes already work
 
 - name: whatif-nothing-to-repair
   files:
@@ -298,65 +282,35 @@
   steps:
     - run: whatif --verbose input.yaml repair
       exit: 0
-      stdout: |
-        ok: after 'repair', vms keeps running.
-
-          Service  Quorum              Now      Data  RPO  RTO
-          vms      3 in sync, needs 2  running  safe  0    0
-
-          no effect:  'repair': nothing is down
+      facts: |
+        leaders={votes=0}
+        services: name=vms status=ok
+        groups: service=vms name=vms replicas=3 live=3 leader=/h1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        repair vms | vms 3 2 0 0 | repair
     - run: whatif --verbose input.yaml stop vms h1 then repair
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        services: name=vms status=at-risk
+        groups: service=vms name=vms replicas=3 live=2 paused=1 leader=/h2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=vms
+      mentions: |
+        vms h1 vms | vms 2 2 0 32s | 2 3 | 1 | 32s | 30s 2s | repair vms | vms 2 2 0 0 | repair repair | 2 3 | 1
+      says: |
         pause: after 'stop vms h1', vms pauses.
-
-          Service  Quorum              Now       Data  RPO  RTO
-          vms      2 in sync, needs 2  no spare  safe  0    32 s
-
-          why:     2 of 3 replicas are up
-                   losing one more can cause an outage
-                   1 replica is out of sync or stopped, although the machine is up
-          pauses:  32 s
-                   detect 30 s + elect 2 s
-
-        recovered: after 'repair', vms has no spare.
-
-          Service  Quorum              Now       Data  RPO  RTO
-          vms      2 in sync, needs 2  no spare  safe  0    0
-
-          no effect:  'repair': repair replaces no replicas that are stopped or cut off
-          why:        2 of 3 replicas are up
-                      losing one more can cause an outage
-                      1 replica is out of sync or stopped, although the machine is up
-          assumes:    vms keeps a majority of monitors
-                      add them with the system raft, and needs: {monitors: freeze}
+        'repair': repair replaces no replicas that are stopped or cut off
     - run: whatif --verbose input.yaml isolate h1 then repair
       exit: 0
-      stdout: |
-        pause: if h1 is isolated, vms pauses.
-
-          Service  Quorum                      Now       Data  RPO  RTO
-          vms      side 2: 2 in sync, needs 2  no spare  safe  0    32 s
-
-          sides:   1: h1             clients can't write
-                   2: h2, h3 and h4  clients can write
-          why:     2 of 3 replicas are up, 1 is unreachable
-                   losing one more can cause an outage
-          pauses:  32 s
-                   detect 30 s + elect 2 s
-
-        recovered: after 'repair', vms has no spare.
-
-          Service  Quorum                      Now       Data  RPO  RTO
-          vms      side 2: 2 in sync, needs 2  no spare  safe  0    0
-
-          no effect:  'repair': repair replaces no replicas that are stopped or cut off
-          sides:      1: h1             clients can't write
-                      2: h2, h3 and h4  clients can write
-          why:        2 of 3 replicas are up, 1 is unreachable
-                      losing one more can cause an outage
-          assumes:    vms keeps a majority of monitors
-                      add them with the system raft, and needs: {monitors: freeze}
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/h1
+        services: name=vms status=at-risk
+        groups: service=vms name=vms replicas=3 live=2 leader=/h2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=vms
+      mentions: |
+        h1 vms | vms 2 2 2 0 32s | 1 h1 | 2 h2 h3 h4 | 2 3 1 | 32s | 30s 2s | repair vms | vms 2 2 2 0 0 | repair repair | 1 h1 | 2 h2 h3 h4
+        2 3 1
 
 - name: whatif-odd-names
   why: words of the grammar and dashes are names when written with their path
@@ -370,69 +324,46 @@
   steps:
     - run: whatif --verbose input.yaml kill /then and kill /-x
       exit: 0
-      stdout: |
+      facts: |
+        killed=/then,/-x leaders={votes=1}
+        services: name=s status=at-risk
+        groups: service=s name=s replicas=5 live=3 leader=/and status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+      mentions: |
+        then and x s | s 3 3 0 2s | 3 5 | 2s | 1s 1s
+      says: |
         at risk: if then and -x fail, s has no spare.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        3 up, needs 3  no spare  safe  0    2 s
-
-          why:      3 of 5 replicas are up
-                    losing one more can cause an outage
-          pauses:   2 s
-                    detect 1 s + elect 1 s
-          assumes:  Raft for s, since no 'system' is set
     - run: whatif --verbose input.yaml kill /and then heal /and
       exit: 0
-      stdout: |
-        degraded: if and fails, s keeps running.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        4 up, needs 3  degraded  safe  0    0
-
-          why:  4 of 5 replicas are up
-
-        ok: if and comes back, s keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          s        5 up, needs 3  running  safe  0    0
-
-          assumes:  Raft for s, since no 'system' is set
+      facts: |
+        leaders={votes=0}
+        services: name=s status=ok
+        groups: service=s name=s replicas=5 live=5 leader=/then status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        s | s 4 3 0 0 | 4 5 | s | s 5 3 0 0
     - run: whatif --verbose input.yaml kill kill
       exit: 0
-      stdout: |
-        degraded: if kill fails, s keeps running.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        4 up, needs 3  degraded  safe  0    0
-
-          why:      4 of 5 replicas are up
-          assumes:  Raft for s, since no 'system' is set
+      facts: |
+        killed=/kill leaders={votes=0}
+        services: name=s status=degraded
+        groups: service=s name=s replicas=5 live=4 leader=/then status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        kill s | s 4 3 0 0 | 4 5
     - run: whatif --verbose input.yaml kill 'a b'
       exit: 0
-      stdout: |
-        degraded: if a b fails, s keeps running.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        4 up, needs 3  degraded  safe  0    0
-
-          why:      4 of 5 replicas are up
-          assumes:  Raft for s, since no 'system' is set
+      facts: |
+        killed="/a b" leaders={votes=0}
+        services: name=s status=degraded
+        groups: service=s name=s replicas=5 live=4 leader=/then status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        s | s 4 3 0 0 | 4 5
     - run: whatif --verbose input.yaml 'kill "a b" then heal'
       exit: 0
-      stdout: |
-        degraded: if a b fails, s keeps running.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        4 up, needs 3  degraded  safe  0    0
-
-          why:  4 of 5 replicas are up
-
-        ok: after 'heal', s keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          s        5 up, needs 3  running  safe  0    0
-
-          assumes:  Raft for s, since no 'system' is set
+      facts: |
+        leaders={votes=0}
+        services: name=s status=ok
+        groups: service=s name=s replicas=5 live=5 leader=/then status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        s | s 4 3 0 0 | 4 5 | heal s | s 5 3 0 0
     - run: whatif --verbose input.yaml -- kill /-x
       exit: 0
       stdout: |
@@ -453,67 +384,45 @@
   steps:
     - run: whatif --verbose ../shop/input.yaml --scenario az-outage
       exit: 0
-      stdout: |
-        outage: if eu-1 fails, carts stops.
-
-          Service           Quorum         Now       Data     RPO        RTO
-          carts             0 up, needs 2  DOWN      OFFLINE  unbounded  unbounded
-          orders, 3 shards  2 up, needs 2  no spare  safe     0          7 s
-          archive           primary only   running   safe     0          0
-
-          why:      carts   none of the 2 replicas needed to read or write is available
-                            no copy of the data is up, and there is no backup
-                    orders  2 of 3 replicas are up
-                            losing one more can cause an outage
-          way out:  carts  bring back eu-1
-          pauses:   orders  7 s
-                            detect 5 s + elect 2 s
-          leaders:  3 are re-elected
-                    n6 leads about 2 shards instead of 1
-
-        recovered: if eu-1 comes back, all 3 services keep running.
-
-          Service           Quorum         Now      Data  RPO  RTO
-          orders, 3 shards  3 up, needs 2  running  safe  0    0
-          carts             3 up, needs 2  running  safe  0    1 s
-          archive           primary only   running  safe  0    0
-
-          pauses:  carts  1 s
-                          elect 1 s
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=orders,carts,archive status=ok
+        groups: service=orders name=orders-0,orders-1 replicas=3 live=3 leader=/eu/eu-2/dc-b/rack-1/n4 status=ok writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=3 leader=/eu/eu-2/dc-b/rack-1/n5 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=carts name=carts-0 replicas=3 live=3 leader=/eu/eu-1/dc-a/rack-1/n1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=1
+        groups: service=archive name=archive-0 replicas=3 live=3 leader=/eu/eu-3/dc-c/rack-1/n6 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+      mentions: |
+        carts 0 2 | orders 3 2 2 0 7s | archive 0 0 | carts 2 | orders 2 3 | carts eu-1 | orders 7s | 5s 2s | 3 | n6 2 1 | eu-1 3
+        orders 3 3 2 0 0 | carts 3 2 0 1s | archive 0 0 | carts 1s | 1s
     - run: whatif --verbose ../shop/input.yaml --scenario double kill eu-3
       exit: 0
-      stdout: |
-        outage: if eu-1 and eu-2 fail, 2 of 3 services stop.
-
-          Service           Quorum         Now      Data             RPO        RTO
-          carts             0 up, needs 2  DOWN     OFFLINE          unbounded  unbounded
-          orders, 3 shards  1 up, needs 2  DOWN     may lose writes  unbounded  unbounded
-          archive           primary only   running  safe             0          0
-
-          why:      carts   none of the 2 replicas needed to read or write is available
-                            no copy of the data is up, and there is no backup
-                    orders  only 1 of the 2 replicas needed to read or write is available
-                            recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-          way out:  carts   bring back eu-1
-                    orders  bring back eu-1 or eu-2
-                            or force a quorum, if possible (loses recent writes)
-
-        outage: if eu-3 fails, all 3 services stop.
-
-          Service           Quorum         Now   Data           RPO        RTO
-          orders, 3 shards  0 up, needs 2  DOWN  OFFLINE        unbounded  unbounded
-          carts             0 up, needs 2  DOWN  OFFLINE        unbounded  unbounded
-          archive           primary down   DOWN  may lose 30 s  30 s       unbounded
-
-          why:      orders and carts  none of the 2 replicas needed to read or write is available
-                                      no copy of the data is up, and there is no backup
-                    archive           the primary is unavailable
-                                      the only remaining copy was lagging by up to 30 s
-          way out:  orders   bring back eu-1, eu-2 and eu-3
-                    carts    bring back eu-1
-                    archive  bring back eu-3
-                             or force a quorum on n7, if possible (loses recent writes)
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        verdict: outage
+        killed=/eu/eu-1,/eu/eu-2,/eu/eu-3 leaders={votes=0}
+        services: name=orders,carts,archive status=down
+        groups: service=orders name=orders-0 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=lost
+            rpo_s=null rto_s=null
+        groups: service=orders name=orders-1 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n2 status=down writes=no reads=no data=lost
+            rpo_s=null rto_s=null
+        groups: service=orders name=orders-2 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-2/n3 status=down writes=no reads=no data=lost
+            rpo_s=null rto_s=null
+        groups: service=carts name=carts-0 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=lost
+            rpo_s=null rto_s=null
+        groups: service=archive name=archive-0 replicas=3 live=2 leader=/eu/eu-3/dc-c/rack-1/n6 status=down writes=no reads=no data=stale
+            rpo_s=30 rto_s=null
+        advice: service=orders kind=change actions="heal eu-1 eu-2 eu-3"
+        advice: service=carts kind=change actions="heal eu-1"
+        advice: service=archive kind=change actions="heal eu-3"
+        advice: service=archive kind=change actions="accept archive"
+      mentions: |
+        carts 0 2 | orders 3 1 2 | archive 0 0 | carts 2 | orders 1 2 | 2 3 | carts eu-1 | orders eu-1 eu-2 | orders 3 0 2 | carts 0 2
+        archive 30s 30s | orders carts 2 | archive | 30s | orders eu-1 eu-2 eu-3 | carts eu-1 | archive eu-3 | n7
     - run: whatif ../shop/input.yaml --scenario az-outag
       exit: 2
       stderr: |

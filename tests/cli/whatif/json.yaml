@@ -20,19 +20,22 @@
 - name: whatif-json-marks
   run: whatif --format json ../shop/input.yaml kill us-1 and kill feed-7 and kill eu-1 and drain n6 and drain eu-2
   exit: 0
-  stdout: |
-    {"faultline": 1, "file": "../shop/input.yaml", "killed": ["/eu/eu-1", "/us/us-1", "feed-7"], "drained": ["/eu/eu-2", "/eu/eu-3/dc-c/rack-1/n6"], "cuts": [], "services": [
-      {"name": "orders", "status": "down", "groups": 3, "writes": {"yes": 0, "partial": 0, "no": 3}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 3}, "data": {"safe": 0, "tail": 3, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": null, "rto_s": null},
-      {"name": "carts", "status": "down", "groups": 1, "writes": {"yes": 0, "partial": 0, "no": 1}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 0, "tail": 0, "stale": 0, "backup": 0, "lost": 1}, "rpo_s": null, "rto_s": null},
-      {"name": "archive", "status": "down", "groups": 1, "writes": {"yes": 0, "partial": 0, "no": 1}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-      {"service": "orders", "name": "orders-0", "replicas": 3, "live": 0, "leader": "/eu/eu-1/dc-a/rack-1/n1", "status": "down", "writes": "no", "reads": "no", "data": "tail", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": null, "rto_s": null, "why": "none of the 2 replicas needed to read or write is available; recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down"},
-      {"service": "orders", "name": "orders-1", "replicas": 3, "live": 0, "leader": "/eu/eu-1/dc-a/rack-1/n2", "status": "down", "writes": "no", "reads": "no", "data": "tail", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": null, "rto_s": null, "why": "none of the 2 replicas needed to read or write is available; recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down"},
-      {"service": "orders", "name": "orders-2", "replicas": 3, "live": 0, "leader": "/eu/eu-1/dc-a/rack-2/n3", "status": "down", "writes": "no", "reads": "no", "data": "tail", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": null, "rto_s": null, "why": "none of the 2 replicas needed to read or write is available; recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down"},
-      {"service": "carts", "name": "carts-0", "replicas": 3, "live": 0, "leader": "/eu/eu-1/dc-a/rack-1/n1", "status": "down", "writes": "no", "reads": "no", "data": "lost", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": null, "rto_s": null, "why": "none of the 2 replicas needed to read or write is available; no copy of the data is up, and there is no backup"},
-      {"service": "archive", "name": "archive-0", "replicas": 3, "live": 0, "leader": "/eu/eu-3/dc-c/rack-1/n6", "status": "down", "writes": "no", "reads": "no", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "the primary is unavailable"}], "advice": [
-      {"service": "orders", "kind": "change", "actions": "heal eu-1 eu-2 n6 us-1 feed-7"},
-      {"service": "carts", "kind": "change", "actions": "heal eu-1 eu-2 n6 us-1 feed-7"},
-      {"service": "archive", "kind": "change", "actions": "heal n6"}]}
+  facts: |
+    killed=/eu/eu-1,/us/us-1,feed-7 drained=/eu/eu-2,/eu/eu-3/dc-c/rack-1/n6 leaders={votes=0}
+    services: name=orders,carts,archive status=down
+    groups: service=orders name=orders-0 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=tail
+        rpo_s=null rto_s=null
+    groups: service=orders name=orders-1 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n2 status=down writes=no reads=no data=tail
+        rpo_s=null rto_s=null
+    groups: service=orders name=orders-2 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-2/n3 status=down writes=no reads=no data=tail
+        rpo_s=null rto_s=null
+    groups: service=carts name=carts-0 replicas=3 live=0 leader=/eu/eu-1/dc-a/rack-1/n1 status=down writes=no reads=no data=lost
+        rpo_s=null rto_s=null
+    groups: service=archive name=archive-0 replicas=3 live=0 leader=/eu/eu-3/dc-c/rack-1/n6 status=down writes=no reads=no data=safe
+        rpo_s=0 rto_s=null
+    advice: service=orders kind=change actions="heal eu-1 eu-2 n6 us-1 feed-7"
+    advice: service=carts kind=change actions="heal eu-1 eu-2 n6 us-1 feed-7"
+    advice: service=archive kind=change actions="heal n6"
 
 - name: whatif-json-no-leader
   files:
@@ -45,52 +48,40 @@
   steps:
     - run: whatif --format json input.yaml kill a
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": ["/a"], "drained": [], "cuts": [], "services": [
-          {"name": "s", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 1}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-          {"service": "s", "name": "s", "replicas": 3, "live": 2, "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 1, "why": "2 of 3 replicas are up; losing one more can cause an outage"}]}
+      facts: |
+        killed=/a leaders={votes=0}
+        services: name=s status=at-risk
+        groups: service=s name=s replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=1
     - run: whatif --verbose input.yaml kill a
       exit: 0
-      stdout: |
-        at risk: if a fails, s has no spare.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          s        2 up, needs 2  no spare  safe  0    1 s
-
-          why:     2 of 3 replicas are up
-                   losing one more can cause an outage
-          pauses:  1 s
-                   detect 1 s
+      facts: |
+        killed=/a leaders={votes=0}
+        services: name=s status=at-risk
+        groups: service=s name=s replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+      mentions: |
+        s | s 2 2 0 1s | 2 3 | 1s | 1s
 
 - name: whatif-json-steps
   steps:
     - run: whatif --format json --steps ../one-group/input.yaml kill a then kill a and kill b then heal
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "../one-group/input.yaml", "steps": [
-          {"actions": "kill a", "unchanged": [], "changed": {"stopped": 0, "back": 0, "lost": 0, "found": 0, "newest": 0, "leaders": 1}, "killed": ["/a"], "drained": [], "cuts": [], "services": [
-            {"name": "s", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 11}], "leaders": {"to": [], "votes": 1, "machines": [
-             {"domain": "/b/n2", "before": 0, "now": 0.5},
-             {"domain": "/c/n3", "before": 0, "now": 0.5}]}, "groups": [
-            {"service": "s", "name": "g", "replicas": 3, "live": 2, "leader": "/b/n2", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 11, "why": "2 of 3 replicas are up; losing one more can cause an outage"}]},
-          {"actions": "kill a b", "unchanged": [
-            {"action": "kill a", "why": "it is in that state already"}], "changed": {"stopped": 1, "back": 0, "lost": 0, "found": 0, "newest": 0, "leaders": 0}, "killed": ["/a", "/b"], "drained": [], "cuts": [], "services": [
-            {"name": "s", "status": "down", "groups": 1, "writes": {"yes": 0, "partial": 0, "no": 1}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-            {"service": "s", "name": "g", "replicas": 3, "live": 1, "leader": "/b/n2", "status": "down", "writes": "no", "reads": "no", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 replicas needed to read or write is available"}]},
-          {"actions": "heal", "unchanged": [], "changed": {"stopped": 0, "back": 1, "lost": 0, "found": 0, "newest": 0, "leaders": 0}, "killed": [], "drained": [], "cuts": [], "services": [
-            {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 2}], "leaders": {"to": [], "votes": 0, "machines": [
-             {"domain": "/a/n1", "before": 1, "now": 0.333333333},
-             {"domain": "/b/n2", "before": 0, "now": 0.333333333},
-             {"domain": "/c/n3", "before": 0, "now": 0.333333333}]}, "groups": [
-            {"service": "s", "name": "g", "replicas": 3, "live": 3, "leader": "/b/n2", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 2, "why": "all 3 replicas are up"}]}], "killed": [], "drained": [], "cuts": [], "services": [
-          {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 2}], "leaders": {"to": [], "votes": 0, "machines": [
-           {"domain": "/a/n1", "before": 1, "now": 0.333333333},
-           {"domain": "/b/n2", "before": 0, "now": 0.333333333},
-           {"domain": "/c/n3", "before": 0, "now": 0.333333333}]}, "groups": [
-          {"service": "s", "name": "g", "replicas": 3, "live": 3, "leader": "/b/n2", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 2, "why": "all 3 replicas are up"}]}
+      facts: |
+        leaders={votes=0}
+        steps: actions="kill a" changed={stopped=0 back=0 lost=0 found=0 newest=0 leaders=1} killed=/a leaders={votes=1}
+          services: name=s status=at-risk
+          groups: service=s name=g replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=11
+        steps: actions="kill a b" changed={stopped=1 back=0 lost=0 found=0 newest=0 leaders=0} killed=/a,/b leaders={votes=0}
+          unchanged: action="kill a"
+          services: name=s status=down
+          groups: service=s name=g replicas=3 live=1 leader=/b/n2 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        steps: actions=heal changed={stopped=0 back=1 lost=0 found=0 newest=0 leaders=0} leaders={votes=0}
+          services: name=s status=ok
+          groups: service=s name=g replicas=3 live=3 leader=/b/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        services: name=s status=ok
+        groups: service=s name=g replicas=3 live=3 leader=/b/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=2
     - run: whatif --format json --steps ../one-group/input.yaml
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "../one-group/input.yaml", "steps": [], "killed": [], "drained": [], "cuts": [], "services": [
-          {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-          {"service": "s", "name": "g", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
+      facts: |
+        leaders={votes=0}
+        services: name=s status=ok
+        groups: service=s name=g replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0

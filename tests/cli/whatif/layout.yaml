@@ -49,35 +49,67 @@
     # The short answer: a verdict, one table, then causes and remedies.
     - run: whatif ../../../topologies/shop.yaml
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        services: name=config,sessions,orders,carts,billing status=ok
+        groups: service=config name=config replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=sessions name=sessions replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a2 status=ok writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-0 replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-1 replicas=3 live=3 leader=/virginia/zone-b/rack-b2/b3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=3 leader=/virginia/zone-c/rack-c2/c3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-3 replicas=3 live=3 leader=/virginia/zone-a/rack-a2/a4 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-4 replicas=3 live=3 leader=/virginia/zone-b/rack-b1/b2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-5 replicas=3 live=3 leader=/virginia/zone-c/rack-c1/c2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=carts name=carts replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=billing name=billing replicas=3 live=3 leader=/virginia/zone-a/rack-a2/a3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+      mentions: |
+        5 | config 3 2 | sessions 3 2 | orders 6 3 2 | carts 3 2 | billing 1
+      says: |
         ok: with everything up, all 5 services keep running.
-
-          Service               Quorum              Now      Data
-          config                3 up, needs 2       running  safe
-          sessions              3 up, needs 2       running  safe
-          orders, 6 partitions  3 in sync, needs 2  running  safe
-          carts                 3 up, needs 2       running  safe
-          billing               primary + 1         running  safe
     - run: whatif ../../../topologies/shop.yaml kill zone-a
       exit: 0
-      stdout: |
-        outage: if zone-a fails, 2 of 5 services stop.
-
-          Service               Quorum              Now          Data
-          sessions              1 up, needs 2       DOWN         may lose writes
-          billing               primary down        STALE READS  may lose 1 s
-          config                2 up, needs 2       no spare     safe
-          orders, 6 partitions  2 in sync, needs 2  no spare     safe
-          carts                 2 up, needs 2       no spare     safe
-
-          way out:  sessions  bring back zone-a
-                              or force a quorum on b2, if possible (loses recent writes)
-                    billing   bring back zone-a
-                              or promote d1 (loses up to 1 s, about 30 min)
-          pauses:   config and carts  2 s
-                    orders            9 s
-          assumes:  orders keeps a majority of controllers
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/virginia/zone-a
+        services: name=config,orders,carts status=at-risk
+        services: name=sessions status=down
+        services: name=billing status=stale
+        leaders: votes=1
+          to: domain=/virginia/zone-b shards=2
+        groups: service=config name=config replicas=3 live=2 leader=/virginia/zone-b/rack-b1/b1 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=2
+        groups: service=sessions name=sessions replicas=3 live=1 leader=/virginia/zone-a/rack-a1/a2 status=down writes=no reads=no
+            data=tail rpo_s=null rto_s=null
+        groups: service=orders name=orders-0,orders-1 replicas=3 live=2 leader=/virginia/zone-b/rack-b2/b3 status=at-risk writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-2 replicas=3 live=2 leader=/virginia/zone-c/rack-c2/c3 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-3 replicas=3 live=2 leader=/virginia/zone-b/rack-b2/b4 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-4 replicas=3 live=2 leader=/virginia/zone-b/rack-b1/b2 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-5 replicas=3 live=2 leader=/virginia/zone-c/rack-c1/c2 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=9
+        groups: service=carts name=carts replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=stale writes=no reads=stale
+            data=stale rpo_s=1 rto_s=1890
+        assumes: service=orders
+        advice: service=sessions kind=change actions="heal zone-a"
+        advice: service=billing kind=change actions="heal zone-a"
+        advice: service=sessions kind=change actions="accept sessions"
+        advice: service=billing kind=change actions="accept billing"
+      mentions: |
+        sessions 1 2 | billing 1s | config 2 2 | orders 6 2 2 | carts 2 2 | sessions zone-a | b2 | billing zone-a | d1 1s 30min
+        config carts 2s | orders 9s
     - run: whatif ../../../topologies/shop.yaml kill zone-a --color always
       exit: 0
       stdout: |
@@ -100,313 +132,502 @@
           ‹1b›[1mmore‹1b›[0m‹1b›[1m:‹1b›[0m     'faultline revive' has the recovery plan and its precautions
     - run: whatif ../../../topologies/shop.yaml kill d1
       exit: 0
-      stdout: |
-        degraded: if d1 fails, all 5 services keep running.
-
-          Service  Quorum        Now       Data
-          billing  primary only  degraded  safe
-          and 4 more: running
+      facts: |
+        killed=/ireland/zone-d/rack-d1/d1 leaders={votes=0}
+        services: name=config,sessions,orders,carts status=ok
+        services: name=billing status=degraded
+        groups: service=config name=config replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=sessions name=sessions replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a2 status=ok writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-0 replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-1 replicas=3 live=3 leader=/virginia/zone-b/rack-b2/b3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=3 leader=/virginia/zone-c/rack-c2/c3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-3 replicas=3 live=3 leader=/virginia/zone-a/rack-a2/a4 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-4 replicas=3 live=3 leader=/virginia/zone-b/rack-b1/b2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-5 replicas=3 live=3 leader=/virginia/zone-c/rack-c1/c2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=carts name=carts replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=degraded writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+      mentions: |
+        d1 5 | billing | 4
     - run: whatif ../../../topologies/shop.yaml isolate virginia
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/virginia
+        services: name=config,sessions,orders,carts status=ok
+        services: name=billing status=degraded
+        groups: service=config name=config replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=sessions name=sessions replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a2 status=ok writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-0 replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-1 replicas=3 live=3 leader=/virginia/zone-b/rack-b2/b3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=3 leader=/virginia/zone-c/rack-c2/c3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-3 replicas=3 live=3 leader=/virginia/zone-a/rack-a2/a4 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-4 replicas=3 live=3 leader=/virginia/zone-b/rack-b1/b2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-5 replicas=3 live=3 leader=/virginia/zone-c/rack-c1/c2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=carts name=carts replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=degraded writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+      mentions: |
+        virginia 5 | billing 1 | config 3 2 | sessions 3 2 | orders 6 3 2 | carts 3 2 | 1 virginia | 2
+      says: |
         cut off: if virginia is isolated, all 5 services are cut off.
-
-          Service               Quorum                Now      Data
-          billing               side 1: primary only  CUT OFF  safe
-          config                3 up, needs 2         CUT OFF  safe
-          sessions              3 up, needs 2         CUT OFF  safe
-          orders, 6 partitions  3 in sync, needs 2    CUT OFF  safe
-          carts                 3 up, needs 2         CUT OFF  safe
-
-          sides:  1: virginia  clients can write
-                  2: ireland   clients can't write
     # An outage of an earlier step isn't hidden, and an action without an effect is named.
     - run: whatif ../../../topologies/shop.yaml drain a2 a4 then heal a2 a4 and heal b1
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        services: name=config,sessions,orders,carts,billing status=ok
+        groups: service=config name=config replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=sessions name=sessions replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a2 status=ok writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=1
+        groups: service=orders name=orders-0 replicas=3 live=3 leader=/virginia/zone-a/rack-a1/a1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-1 replicas=3 live=3 leader=/virginia/zone-b/rack-b2/b3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-2 replicas=3 live=3 leader=/virginia/zone-c/rack-c2/c3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-3 replicas=3 live=3 leader=/virginia/zone-b/rack-b2/b4 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-4 replicas=3 live=3 leader=/virginia/zone-b/rack-b1/b2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=orders name=orders-5 replicas=3 live=3 leader=/virginia/zone-c/rack-c1/c2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=carts name=carts replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=billing name=billing replicas=3 live=3 leader=/virginia/zone-a/rack-a2/a3 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        assumes: service=orders
+      mentions: |
+        2 5 | sessions 3 2 | 4 | b1 | sessions 1s | 1 a2 a4 sessions
+      says: |
         recovered: after 2 steps, all 5 services keep running.
-
-          Service   Quorum         Now      Data
-          sessions  3 up, needs 2  running  safe
-          and 4 more: running
-
-          no effect:  'heal b1': it was not killed, drained or slowed down itself
-          pauses:     sessions  1 s
-          earlier:    1. drain a2 a4  outage: sessions stops
-          assumes:    orders keeps a majority of controllers
+        'heal b1': it was not killed, drained or slowed down itself
+        outage: sessions stops
     # One service, data loss, split brain, load, slow machines and repairs.
     - run: whatif ../../../topologies/active-passive.yaml kill us-east-1
       exit: 0
-      stdout: |
-        data loss: if us-east-1 fails, shop-db loses writes.
-
-          Service  Quorum        Now       Data
-          shop-db  primary only  no spare  LOST 1 s
-
-          why:     the replica on far was behind when it took over
-          pauses:  2 min 30 s
+      facts: |
+        killed=/us-east-1
+        services: name=shop-db status=at-risk
+        leaders: votes=0
+          to: domain=/eu-west-1 shards=1
+        groups: service=shop-db name=shop-db replicas=4 live=2 leader=/eu-west-1/eu-west-1a/far status=at-risk writes=yes reads=yes
+            data=stale rpo_s=1 rto_s=150
+      mentions: |
+        us-east-1 shop-db | shop-db 1s | far | 2min 30s
     - run: whatif ../../../topologies/github-2018.yaml isolate east
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=1}
+        cuts: isolated=/east
+        services: name=orchestrator status=at-risk
+        services: name=mysql status=split
+        groups: service=orchestrator name=orchestrator replicas=3 live=2 leader=/west/west-dc/orch-w1 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=10
+        groups: service=mysql name=cluster-1,cluster-2,cluster-3,cluster-4 replicas=4 live=2 leader=/east/east-dc/mysql-e1 status=split
+            writes=yes reads=yes data=tail split_brain=true sides=/east/east-dc/mysql-e1,/west/west-dc/mysql-w1 rpo_s=null rto_s=0
+        advice: service=mysql kind=change actions="join east"
+      mentions: |
+        east mysql | mysql 4 1 2 | orchestrator 2 2 2 | 1 east mysql | 2 west cloud | mysql | mysql | orchestrator 10s
+      says: |
         split brain: if east is isolated, mysql accepts writes on several sides.
-
-          Service          Quorum                 Now          Data
-          mysql, 4 shards  sides 1 and 2          SPLIT BRAIN  may lose writes
-          orchestrator     side 2: 2 up, needs 2  no spare     -
-
-          sides:    1: east            clients can write only to mysql
-                    2: west and cloud  clients can write
-          risk:     mysql  when the partition ends, only one side keeps its writes
-          way out:  mysql  end the partition
-          pauses:   orchestrator  10 s
     - run: whatif ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a
       exit: 0
-      stdout: |
+      facts: |
+        killed=/us-east-1/us-east-1a
+        services: name=orders status=at-risk
+        leaders: votes=0
+          to: domain=/us-east-1/us-east-1b shards=20
+        load: busiest={domain=/us-east-1/us-east-1b/b-rack-1/b05 before=0.6 now=1.2 certain=true}
+            too_much=/us-east-1/us-east-1b/b-rack-1/b05,/us-east-1/us-east-1b/b-rack-1/b06,/us-east-1/us-east-1b/b-rack-2/b07,/us-east-1/us-east-1b/b-rack-2/b08
+          machines:
+              domain=/us-east-1/us-east-1b/b-rack-1/b05,/us-east-1/us-east-1b/b-rack-1/b06,/us-east-1/us-east-1b/b-rack-2/b07,/us-east-1/us-east-1b/b-rack-2/b08
+              before=0.6 now=1.2
+        groups: service=orders name=orders-0,orders-4,orders-12,orders-16,orders-24,orders-28,orders-36,orders-40,orders-48,orders-52
+            replicas=3 live=2 leader=/us-east-1/us-east-1b/b-rack-1/b06 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-1,orders-9,orders-13,orders-21,orders-25,orders-33,orders-45,orders-49,orders-57 replicas=3
+            live=2 leader=/us-east-1/us-east-1b/b-rack-1/b05 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-2,orders-14,orders-26,orders-38,orders-50 replicas=3 live=2
+            leader=/us-east-1/us-east-1c/c-rack-1/b09 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-3,orders-7,orders-15,orders-19,orders-27,orders-31,orders-39,orders-43,orders-51,orders-55
+            replicas=3 live=2 leader=/us-east-1/us-east-1b/b-rack-2/b07 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-5,orders-17,orders-29,orders-41,orders-53 replicas=3 live=2
+            leader=/us-east-1/us-east-1c/c-rack-1/b10 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-6,orders-10,orders-18,orders-22,orders-30,orders-34,orders-42,orders-46,orders-54,orders-58
+            replicas=3 live=2 leader=/us-east-1/us-east-1b/b-rack-2/b08 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-8,orders-20,orders-32,orders-44,orders-56 replicas=3 live=2
+            leader=/us-east-1/us-east-1c/c-rack-2/b11 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-11,orders-23,orders-35,orders-47,orders-59 replicas=3 live=2
+            leader=/us-east-1/us-east-1c/c-rack-2/b12 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-37 replicas=3 live=3 leader=/us-east-1/us-east-1b/b-rack-1/b05 status=ok writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        assumes: service=orders
+      mentions: |
+        us-east-1a orders | orders 59 60 2 2 | orders-37 3 2 | orders 59 60 9s | b05 60% 120% | 3
+      says: |
         overload: if us-east-1a fails, orders is overloaded.
-
-          Service                      Quorum              Now         Data
-          orders, 59 of 60 partitions  2 in sync, needs 2  OVERLOADED  safe
-          orders-37                    3 in sync, needs 2  OVERLOADED  safe
-
-          pauses:   orders, 59 of 60 partitions  9 s
-          load:     b05 is the busiest: 60% before, at least 120% afterward
-                    3 others are over capacity
-          assumes:  orders keeps a majority of controllers
     - run: whatif ../../../topologies/kubernetes-etcd.yaml slow cp-1 200ms disk
       exit: 0
-      stdout: |
-        slow: if cp-1 is slow, 3 of 4 services are slower.
-
-          Service         Quorum         Now            Data
-          etcd            3 up, needs 2  200 ms slower  safe
-          api             3 of 3 up      200 ms slower  -
-          etcd-two-zones  3 up, needs 2  200 ms slower  safe
-          web             4 of 4 up      running        -
-
-          why:      etcd            cp-1 is slow, and leads
-                                    no failover starts while cp-1 answers within 1 s
-                    api             etcd is slower
-                    etcd-two-zones  cp-1 is slow, and leads
-                                    no failover starts while cp-1 answers within 1 s
-          way out:  etcd            move the leadership away: etcdctl move-leader MEMBER-ID
-                    etcd-two-zones  move the leadership away: etcdctl move-leader MEMBER-ID
+      facts: |
+        leaders={votes=0}
+        slow: domain=/westeurope/westeurope-1/cp-1 ms=200 disk=true
+        services: name=etcd status=ok
+            slower={longer_ms=200 groups=1 group=etcd of=/westeurope/westeurope-1/cp-1 replaced=no limit_s=1 command="etcdctl move-leader MEMBER-ID"}
+        services: name=api status=ok slower={longer_ms=200 groups=1 group=api of=etcd}
+        services: name=web status=ok
+        services: name=etcd-two-zones status=ok
+            slower={longer_ms=200 groups=1 group=etcd-two-zones of=/westeurope/westeurope-1/cp-1 replaced=no limit_s=1 command="etcdctl move-leader MEMBER-ID"}
+        groups: service=etcd name=etcd replicas=3 live=3 leader=/westeurope/westeurope-1/cp-1 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        groups: service=api name=api replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=web name=web replicas=4 live=4 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=etcd-two-zones name=etcd-two-zones replicas=3 live=3 leader=/westeurope/westeurope-1/cp-1 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        cp-1 3 4 | etcd 3 2 200ms | api 3 3 200ms | etcd-two-zones 3 2 200ms | web 4 4 | etcd cp-1 | cp-1 1s | api etcd
+        etcd-two-zones cp-1 | cp-1 1s | etcd | etcd-two-zones
     - run: whatif ../../../topologies/when-hosts-fail.yaml kill h1 then repair
       exit: 0
-      stdout: |
+      facts: |
+        killed=/h1 leaders={votes=0}
+        services: name=vms status=ok
+        repair: fullest={domain=/h3 before=0.6 now=0.8}
+          services: name=vms replicas=30 bytes=12000000000000 machines=4 begins_s=600 done_s=53933.3
+        groups: service=vms name=vms-0,vms-10,vms-20,vms-30,vms-40 replicas=3 added=/h4 removed=/h1 live=3 leader=/h2 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=vms-1,vms-6,vms-11,vms-16,vms-21,vms-26,vms-31,vms-36,vms-41,vms-46 replicas=3 live=3 leader=/h2
+            status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=vms-2,vms-7,vms-12,vms-17,vms-22,vms-27,vms-32,vms-37,vms-42,vms-47 replicas=3 live=3 leader=/h3
+            status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=vms-3,vms-13,vms-23,vms-33,vms-43 replicas=3 added=/h2 removed=/h1 live=3 leader=/h4 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=vms-4,vms-14,vms-24,vms-34,vms-44 replicas=3 added=/h3 removed=/h1 live=3 leader=/h5 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=vms-5,vms-15,vms-25,vms-35,vms-45 replicas=3 added=/h5 removed=/h1 live=3 leader=/h2 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=vms-8,vms-18,vms-28,vms-38,vms-48 replicas=3 added=/h3 removed=/h1 live=3 leader=/h4 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=vms name=vms-9,vms-19,vms-29,vms-39,vms-49 replicas=3 added=/h4 removed=/h1 live=3 leader=/h5 status=ok writes=yes
+            reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=vms
+      mentions: |
+        2 vms | vms 50 3 2 | 30 vms 4 | 10min 14h 30min | h3 60% 80% | 90% | 95% | 1 h1 vms
+      says: |
         recovered: after 2 steps, vms keeps running.
-
-          Service                   Quorum              Now      Data
-          vms, 50 placement groups  3 in sync, needs 2  running  safe
-
-          repairs:  30 new replicas of vms on 4 hosts
-                    begins after 10 min, done after 14 h 30 min at the earliest
-                    the fullest host is h3: 60% before, 80% now
-                    ceph fills no host above 90%
-                    one OSD at 95% stops the writes of all pools
-          earlier:  1. kill h1  pause: vms pauses
-          assumes:  vms keeps a majority of monitors
+        30 new replicas of vms on 4 hosts
+        pause: vms pauses
     # Many shards, and many services: the worst first, and the rest folded.
     - run: whatif ../../../topologies/kafka-like.yaml kill b01 b05 b09
       exit: 0
-      stdout: |
-        outage: if b01, b05 and b09 fail, orders stops.
-
-          Service                      Quorum              Now        Data  In doubt
-          orders-37                    1 in sync, needs 2  READ-ONLY  safe  yes
-          orders, 44 of 60 partitions  2 in sync, needs 2  no spare   safe  yes
-          orders, 15 of 60 partitions  3 in sync, needs 2  running    safe  -
-
-          unknown:   orders needs a majority of controllers, which the file lacks
-          risk:      if they run on the same machines, the result is worse
-          find out:  run:
-                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                     or add them with the system kraft, and needs: {controllers: freeze}
-                     or, if you know better, add: --assume kafka-controllers
-          way out:   orders-37  bring back b05 or b09
-                                or lower its quorum (new writes have fewer copies)
-          pauses:    orders, 44 of 60 partitions  9 s
+      facts: |
+        verdict: outage
+        killed=/us-east-1/us-east-1a/a-rack-1/b01,/us-east-1/us-east-1b/b-rack-1/b05,/us-east-1/us-east-1c/c-rack-1/b09
+        services: name=orders status=read-only
+        leaders: votes=0
+          to: domain=/us-east-1/us-east-1a/a-rack-1/b02 shards=5
+          to: domain=/us-east-1/us-east-1b/b-rack-1/b06 shards=6
+          to: domain=/us-east-1/us-east-1c/c-rack-1/b10 shards=4
+        groups: service=orders name=orders-0,orders-12,orders-24,orders-36,orders-48 replicas=3 live=2
+            leader=/us-east-1/us-east-1b/b-rack-1/b06 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-1,orders-13,orders-25,orders-49 replicas=3 live=2 leader=/us-east-1/us-east-1c/c-rack-1/b10
+            status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-2,orders-14,orders-26,orders-38,orders-50 replicas=3 live=2
+            leader=/us-east-1/us-east-1a/a-rack-1/b02 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-3,orders-15,orders-27,orders-39,orders-51 replicas=3 live=3
+            leader=/us-east-1/us-east-1a/a-rack-1/b02 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-4,orders-16,orders-28,orders-40,orders-52 replicas=3 live=3
+            leader=/us-east-1/us-east-1b/b-rack-1/b06 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-5,orders-17,orders-29,orders-41,orders-53 replicas=3 live=3
+            leader=/us-east-1/us-east-1c/c-rack-1/b10 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=orders name=orders-6,orders-18,orders-30,orders-42,orders-54 replicas=3 live=2
+            leader=/us-east-1/us-east-1a/a-rack-2/b03 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-7,orders-19,orders-31,orders-43,orders-55 replicas=3 live=2
+            leader=/us-east-1/us-east-1b/b-rack-2/b07 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-8,orders-20,orders-32,orders-44,orders-56 replicas=3 live=2
+            leader=/us-east-1/us-east-1c/c-rack-2/b11 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-9,orders-21,orders-33,orders-45,orders-57 replicas=3 live=2
+            leader=/us-east-1/us-east-1a/a-rack-2/b04 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-10,orders-22,orders-34,orders-46,orders-58 replicas=3 live=2
+            leader=/us-east-1/us-east-1b/b-rack-2/b08 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-11,orders-23,orders-35,orders-47,orders-59 replicas=3 live=2
+            leader=/us-east-1/us-east-1c/c-rack-2/b12 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-37 replicas=3 live=1 leader=/us-east-1/us-east-1b/b-rack-1/b06 status=read-only writes=no
+            reads=yes data=safe rpo_s=0 rto_s=null
+        assumes: service=orders
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        advice: service=orders kind=change actions="heal b05"
+        advice: service=orders kind=change actions="heal b09"
+        advice: service=orders kind=change actions="accept orders"
+      mentions: |
+        orders-37 1 2 | orders 44 60 2 2 | orders 15 60 3 2 | orders | 9092 | orders-37 b05 b09 | orders 44 60 9s
     - run: whatif many.yaml
       exit: 0
-      stdout: |
-        ok: with everything up, all 16 services keep running.
-
-          Service  Quorum         Now      Data
-          db       3 up, needs 2  running  safe
-          app-1    3 of 3 up      running  -
-          app-2    3 of 3 up      running  -
-          app-3    3 of 3 up      running  -
-          app-4    3 of 3 up      running  -
-          app-5    3 of 3 up      running  -
-          app-6    3 of 3 up      running  -
-          app-7    3 of 3 up      running  -
-          app-8    3 of 3 up      running  -
-          app-9    3 of 3 up      running  -
-          app-10   3 of 3 up      running  -
-          app-11   3 of 3 up      running  -
-          app-12   3 of 3 up      running  -
-          app-13   3 of 3 up      running  -
-          app-14   3 of 3 up      running  -
-          grafana  1 of 1 up      running  -
+      facts: |
+        leaders={votes=0}
+        services: name=db,app-1,app-2,app-3,app-4,app-5,app-6,app-7,app-8,app-9,app-10,app-11,app-12,app-13,app-14,grafana status=ok
+        groups: service=db name=db replicas=3 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-1 name=app-1 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-2 name=app-2 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-3 name=app-3 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-4 name=app-4 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-5 name=app-5 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-6 name=app-6 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-7 name=app-7 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-8 name=app-8 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-9 name=app-9 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-10 name=app-10 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-11 name=app-11 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-12 name=app-12 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-13 name=app-13 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-14 name=app-14 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=grafana name=grafana replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        16 | db 3 2 | app-1 3 3 | app-2 3 3 | app-3 3 3 | app-4 3 3 | app-5 3 3 | app-6 3 3 | app-7 3 3 | app-8 3 3 | app-9 3 3 | app-10 3 3
+        app-11 3 3 | app-12 3 3 | app-13 3 3 | app-14 3 3 | grafana 1 1
     - run: whatif many.yaml kill n1
       exit: 0
-      stdout: |
-        outage: if n1 fails, grafana stops.
-
-          Service  Quorum     Now   Data
-          grafana  0 of 1 up  DOWN  -
-          and 15 more: running
-
-          way out:  grafana  bring back n1
-                             or redeploy it on n5
+      facts: |
+        verdict: outage
+        killed=/n1 leaders={votes=0}
+        services: name=db,app-1,app-2,app-3,app-4,app-5,app-6,app-7,app-8,app-9,app-10,app-11,app-12,app-13,app-14 status=ok
+        services: name=grafana status=down
+        groups: service=db name=db replicas=3 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-1 name=app-1 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-2 name=app-2 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-3 name=app-3 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-4 name=app-4 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-5 name=app-5 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-6 name=app-6 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-7 name=app-7 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-8 name=app-8 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-9 name=app-9 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-10 name=app-10 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-11 name=app-11 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-12 name=app-12 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-13 name=app-13 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-14 name=app-14 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=grafana name=grafana replicas=1 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        advice: service=grafana kind=change actions="heal n1"
+        advice: service=grafana kind=change actions="add grafana n5"
+      mentions: |
+        grafana 0 1 | 15 | grafana n1 | n5
     - run: whatif many.yaml kill n5
       exit: 0
-      stdout: |
-        ok: if n5 fails, all 16 services keep running.
-
-          Service  Quorum         Now      Data
-          db       3 up, needs 2  running  safe
-          app-1    3 of 3 up      running  -
-          app-2    3 of 3 up      running  -
-          app-3    3 of 3 up      running  -
-          app-4    3 of 3 up      running  -
-          app-5    3 of 3 up      running  -
-          app-6    3 of 3 up      running  -
-          app-7    3 of 3 up      running  -
-          app-8    3 of 3 up      running  -
-          app-9    3 of 3 up      running  -
-          app-10   3 of 3 up      running  -
-          app-11   3 of 3 up      running  -
-          app-12   3 of 3 up      running  -
-          app-13   3 of 3 up      running  -
-          app-14   3 of 3 up      running  -
-          grafana  1 of 1 up      running  -
+      facts: |
+        killed=/n5 leaders={votes=0}
+        services: name=db,app-1,app-2,app-3,app-4,app-5,app-6,app-7,app-8,app-9,app-10,app-11,app-12,app-13,app-14,grafana status=ok
+        groups: service=db name=db replicas=3 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-1 name=app-1 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-2 name=app-2 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-3 name=app-3 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-4 name=app-4 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-5 name=app-5 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-6 name=app-6 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-7 name=app-7 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-8 name=app-8 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-9 name=app-9 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-10 name=app-10 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-11 name=app-11 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-12 name=app-12 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-13 name=app-13 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app-14 name=app-14 replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=grafana name=grafana replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        n5 16 | db 3 2 | app-1 3 3 | app-2 3 3 | app-3 3 3 | app-4 3 3 | app-5 3 3 | app-6 3 3 | app-7 3 3 | app-8 3 3 | app-9 3 3
+        app-10 3 3 | app-11 3 3 | app-12 3 3 | app-13 3 3 | app-14 3 3 | grafana 1 1
     - run: whatif many.yaml kill n2 n3
       exit: 0
-      stdout: |
-        outage: if n2 and n3 fail, 15 of 16 services stop.
-
-          Service   Quorum         Now           Data
-          db        1 up, needs 2  DOWN          may lose writes
-          └ app-1   1 of 3 up      WAITS FOR db  -
-          └ app-2   1 of 3 up      WAITS FOR db  -
-          └ app-3   1 of 3 up      WAITS FOR db  -
-          └ app-4   1 of 3 up      WAITS FOR db  -
-          └ app-5   1 of 3 up      WAITS FOR db  -
-          └ app-6   1 of 3 up      WAITS FOR db  -
-          └ app-7   1 of 3 up      WAITS FOR db  -
-          └ app-8   1 of 3 up      WAITS FOR db  -
-          └ app-9   1 of 3 up      WAITS FOR db  -
-          └ app-10  1 of 3 up      WAITS FOR db  -
-          └ app-11  1 of 3 up      WAITS FOR db  -
-          └ app-12  1 of 3 up      WAITS FOR db  -
-          └ app-13  1 of 3 up      WAITS FOR db  -
-          └ app-14  1 of 3 up      WAITS FOR db  -
-          grafana   1 of 1 up      running       -
-
-          way out:  db  bring back n2 or n3
-                        or force a quorum on n4 (loses recent writes)
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/n2,/n3 leaders={votes=0}
+        services: name=db,app-1,app-2,app-3,app-4,app-5,app-6,app-7,app-8,app-9,app-10,app-11,app-12,app-13,app-14 status=down
+        services: name=grafana status=ok
+        groups: service=db name=db replicas=3 live=1 leader=/n2 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
+        groups: service=app-1 name=app-1 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-2 name=app-2 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-3 name=app-3 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-4 name=app-4 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-5 name=app-5 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-6 name=app-6 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-7 name=app-7 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-8 name=app-8 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-9 name=app-9 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-10 name=app-10 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-11 name=app-11 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-12 name=app-12 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-13 name=app-13 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=app-14 name=app-14 replicas=3 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=grafana name=grafana replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        advice: service=db kind=change actions="heal n2"
+        advice: service=db kind=change actions="heal n3"
+        advice: service=app-1 kind=change actions="heal n2"
+        advice: service=app-1 kind=change actions="heal n3"
+        advice: service=app-2 kind=change actions="heal n2"
+        advice: service=app-2 kind=change actions="heal n3"
+        advice: service=app-3 kind=change actions="heal n2"
+        advice: service=app-3 kind=change actions="heal n3"
+        advice: service=app-4 kind=change actions="heal n2"
+        advice: service=app-4 kind=change actions="heal n3"
+        advice: service=app-5 kind=change actions="heal n2"
+        advice: service=app-5 kind=change actions="heal n3"
+        advice: service=app-6 kind=change actions="heal n2"
+        advice: service=app-6 kind=change actions="heal n3"
+        advice: service=app-7 kind=change actions="heal n2"
+        advice: service=app-7 kind=change actions="heal n3"
+        advice: service=app-8 kind=change actions="heal n2"
+        advice: service=app-8 kind=change actions="heal n3"
+        advice: service=app-9 kind=change actions="heal n2"
+        advice: service=app-9 kind=change actions="heal n3"
+        advice: service=app-10 kind=change actions="heal n2"
+        advice: service=app-10 kind=change actions="heal n3"
+        advice: service=app-11 kind=change actions="heal n2"
+        advice: service=app-11 kind=change actions="heal n3"
+        advice: service=app-12 kind=change actions="heal n2"
+        advice: service=app-12 kind=change actions="heal n3"
+        advice: service=app-13 kind=change actions="heal n2"
+        advice: service=app-13 kind=change actions="heal n3"
+        advice: service=app-14 kind=change actions="heal n2"
+        advice: service=app-14 kind=change actions="heal n3"
+        advice: service=db kind=change actions="accept db"
+      mentions: |
+        db 1 2 | app-1 1 3 db | app-2 1 3 db | app-3 1 3 db | app-4 1 3 db | app-5 1 3 db | app-6 1 3 db | app-7 1 3 db | app-8 1 3 db
+        app-9 1 3 db | app-10 1 3 db | app-11 1 3 db | app-12 1 3 db | app-13 1 3 db | app-14 1 3 db | grafana 1 1 | db n2 n3 | n4
     # A doubt that decides the result is never below an all-clear.
     - run: whatif doubts.yaml drain n1
       exit: 0
-      stdout: |
-        unknown: can't tell what happens if n1 is drained.
-
-          Service  Quorum         Now       Data  In doubt
-          db       2 up, needs 2  no spare  safe  yes
-
-          unknown:   n3 isn't in status.txt
-          risk:      if n3 is down, the result is worse
-          find out:  if you know better, add: --assume n3-state
+      facts: |
+        drained=/n1 leaders={votes=1}
+        services: name=db status=at-risk
+        groups: service=db name=db replicas=3 live=2 leader=/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        doubts: id=n3-state reading=state decides=true
+      mentions: |
+        n1 | db 2 2 | n3 | n3 | n3-state
     - run: whatif doubts.yaml drain n1 --assume n3-state
       exit: 0
-      stdout: |
-        at risk: if n1 is drained, db has no spare.
-
-          Service  Quorum         Now       Data
-          db       2 up, needs 2  no spare  safe
-
-          assumes:  it doesn't matter that n3 isn't in status.txt (--assume n3-state)
+      facts: |
+        drained=/n1 leaders={votes=1}
+        services: name=db status=at-risk
+        groups: service=db name=db replicas=3 live=2 leader=/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        n1 db | db 2 2
+      says: |
+        it doesn't matter that n3 isn't in status.txt (--assume n3-state)
     - run: whatif doubts.yaml drain n1 n2
       exit: 0
-      stdout: |
+      facts: |
+        verdict: outage
+        drained=/n1,/n2 leaders={votes=0}
+        services: name=db status=down
+        groups: service=db name=db replicas=3 live=1 leader=/n1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        advice: service=db kind=change actions="heal n1"
+        advice: service=db kind=change actions="heal n2"
+      mentions: |
+        db 1 2 | n1 n2
+      says: |
         outage: if n1 and n2 are drained, db stops.
-
-          Service  Quorum         Now   Data
-          db       1 up, needs 2  DOWN  safe
-
-          way out:  bring back n1 or n2
     # What was found down pauses nothing now.
     - run: whatif found.yaml
       exit: 0
-      stdout: |
-        at risk: as found, events has no spare.
-
-          Service  Quorum              Now       Data
-          events   2 in sync, needs 2  no spare  safe
-          and 2 more: running
-
-          assumes:  events keeps a majority of monitors
-      stderr: |
-        faultline: step 1 kills what was down in the scenario 'as-found'; begin with 'heal' for everything up
+      facts: |
+        killed=/n4
+        services: name=db,web status=ok
+        services: name=events status=at-risk
+        leaders: votes=0
+          to: domain=/n2 shards=1
+        groups: service=db name=db replicas=3 live=3 leader=/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=events name=events replicas=3 live=2 leader=/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=32
+        groups: service=web name=web replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=events
+      mentions: |
+        1 as-found heal | events | events 2 2 | 2
     - run: whatif found.yaml drain w1
       exit: 0
-      stdout: |
-        at risk: if w1 is drained, events has no spare.
-
-          Service  Quorum              Now       Data
-          events   2 in sync, needs 2  no spare  safe
-          web      2 of 3 up           degraded  -
-          db       primary + 2         running   safe
-
-          earlier:  1. kill n4  at risk: events has no spare
-          assumes:  events keeps a majority of monitors
-      stderr: |
-        faultline: step 1 kills what was down in the scenario 'as-found'; begin with 'heal' for everything up
+      facts: |
+        killed=/n4 drained=/w1 leaders={votes=0}
+        services: name=db status=ok
+        services: name=events status=at-risk
+        services: name=web status=degraded
+        groups: service=db name=db replicas=3 live=3 leader=/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=events name=events replicas=3 live=2 leader=/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=web name=web replicas=3 live=2 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=events
+      mentions: |
+        1 as-found heal | w1 events | events 2 2 | web 2 3 | db 2 | 1 n4 events
+      says: |
+        at risk: events has no spare
     # A name must not begin a line with a command for CI.
     - run: whatif names.yaml kill n1
       exit: 0
-      stdout: |
-        outage: if n1 fails, ::error::x stops.
-
-          Service       Quorum     Now   Data
-          '::error::x'  0 of 1 up  DOWN  -
-
-          way out:  bring back n1
-                    or redeploy it on n2
+      facts: |
+        verdict: outage
+        killed=/n1 leaders={votes=0}
+        services: name=::error::x status=down
+        groups: service=::error::x name=::error::x replicas=1 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        advice: service=::error::x kind=change actions="heal n1"
+        advice: service=::error::x kind=change actions="add ::error::x n2"
+      mentions: |
+        error x 0 1 | n1 | n2
     # Each kind of outage of a service is in the verdict, not only its worst.
     - run: whatif ../../../topologies/shop.yaml kill zone-a b3 c1
       exit: 0
-      stdout: |
-        outage: if zone-a, b3 and c1 fail, 4 of 5 services stop.
-
-          Service                    Quorum              Now          Data             In doubt
-          orders-0                   0 in sync, needs 2  DOWN         OFFLINE          -
-          orders, 3 of 6 partitions  1 in sync, needs 2  READ-ONLY    safe             yes
-          orders, 2 of 6 partitions  2 in sync, needs 2  no spare     safe             yes
-          config                     1 up, needs 2       DOWN         may lose writes  -
-          sessions                   1 up, needs 2       DOWN         may lose writes  -
-          billing                    primary down        STALE READS  may lose 1 s     -
-          carts                      2 up, needs 2       no spare     safe             -
-
-          unknown:   orders needs a majority of controllers, which the file lacks
-          risk:      if they run on the same machines, the result is worse
-          find out:  run:
-                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                     or add them with the system kraft, and needs: {controllers: freeze}
-                     or, if you know better, add: --assume kafka-controllers
-          way out:   orders-0                   bring back zone-a, b3 and c1 (loses up to 30 s)
-                     config                     bring back zone-a or c1
-                                                or force a quorum on b1 (loses recent writes)
-                     sessions                   bring back zone-a
-                                                or force a quorum on b2, if possible (loses recent writes)
-                     billing                    bring back zone-a
-                                                or promote d1 (loses up to 1 s, about 30 min)
-                     orders, 3 of 6 partitions  bring back zone-a, b3 and c1
-                                                or lower its quorum (new writes have fewer copies)
-          pauses:    orders, 2 of 6 partitions  9 s
-                     carts                      2 s
-          more:      'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/virginia/zone-a,/virginia/zone-b/rack-b2/b3,/virginia/zone-c/rack-c1/c1
+        services: name=config,sessions,orders status=down
+        services: name=carts status=at-risk
+        services: name=billing status=stale
+        leaders: votes=0
+          to: domain=/virginia/zone-b,/virginia/zone-c shards=1
+        groups: service=config name=config replicas=3 live=1 leader=/virginia/zone-a/rack-a1/a1 status=down writes=no reads=no data=tail
+            rpo_s=null rto_s=null
+        groups: service=sessions name=sessions replicas=3 live=1 leader=/virginia/zone-a/rack-a1/a2 status=down writes=no reads=no
+            data=tail rpo_s=null rto_s=null
+        groups: service=orders name=orders-0 replicas=3 live=0 leader=/virginia/zone-a/rack-a1/a1 status=down writes=no reads=no data=lost
+            rpo_s=null rto_s=null
+        groups: service=orders name=orders-1,orders-5 replicas=3 live=1 leader=/virginia/zone-c/rack-c1/c2 status=read-only writes=no
+            reads=yes data=safe rpo_s=0 rto_s=null
+        groups: service=orders name=orders-2 replicas=3 live=2 leader=/virginia/zone-c/rack-c2/c3 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-3 replicas=3 live=2 leader=/virginia/zone-b/rack-b2/b4 status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=9
+        groups: service=orders name=orders-4 replicas=3 live=1 leader=/virginia/zone-b/rack-b1/b2 status=read-only writes=no reads=yes
+            data=safe rpo_s=0 rto_s=null
+        groups: service=carts name=carts replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=stale writes=no reads=stale
+            data=stale rpo_s=1 rto_s=1890
+        assumes: service=orders
+        doubts: id=kafka-controllers service=orders reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        advice: service=config kind=change actions="heal zone-a"
+        advice: service=config kind=change actions="heal c1"
+        advice: service=sessions kind=change actions="heal zone-a"
+        advice: service=orders kind=change actions="heal zone-a b3 c1"
+        advice: service=billing kind=change actions="heal zone-a"
+        advice: service=config kind=change actions="accept config"
+        advice: service=sessions kind=change actions="accept sessions"
+        advice: service=orders kind=change actions="accept orders"
+        advice: service=billing kind=change actions="accept billing"
+      mentions: |
+        orders-0 0 2 | orders 3 6 1 2 | orders 2 6 2 2 | config 1 2 | sessions 1 2 | billing 1s | carts 2 2 | orders | 9092
+        orders-0 zone-a b3 c1 30s | config zone-a c1 | b1 | sessions zone-a | b2 | billing zone-a | d1 1s 30min | orders 3 6 zone-a b3 c1
+        orders 2 6 9s | carts 2s
 
 - name: whatif-colour
   run: whatif --verbose --color always ../shop/input.yaml kill eu-1

@@ -9,20 +9,14 @@
         led: {system: kafka, replication_factor: 24, replicas: ['n(1..40)']}
   run: whatif --verbose input.yaml kill n1
   exit: 0
-  stdout: |
-    degraded: if n1 fails, both services keep running.
-
-      Service  Quorum               Now       Data  RPO  RTO
-      wide     31 up, needs 17      degraded  safe  0    2 s
-      led      23 in sync, needs 1  degraded  safe  0    9 s
-
-      why:      wide and led  39 of 40 machines are up
-      pauses:   wide  2 s
-                      detect 2 s
-                led   9 s
-                      detect 9 s
-      assumes:  led keeps a majority of controllers
-                add them with the system kraft, and needs: {controllers: freeze}
+  facts: |
+    killed=/n1 leaders={votes=0}
+    services: name=wide,led status=degraded
+    groups: service=wide name=wide replicas=40 live=39 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+    groups: service=led name=led replicas=40 live=39 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+    assumes: service=led
+  mentions: |
+    n1 | wide 31 17 0 2s | led 23 1 0 9s | wide led 39 40 | wide 2s | 2s | led 9s | 9s
 
 - name: own-raft
   why: The file's own 'raft' has other rules, so no answer rests on a majority.
@@ -38,30 +32,25 @@
   steps:
     - run: whatif --verbose input.yaml kill n1
       exit: 0
-      stdout: |
-        outage: if n1 fails, shop stops.
-
-          Service  Quorum         Now        Data  RPO  RTO
-          shop     2 up, needs 3  READ-ONLY  safe  0    unbounded
-
-          why:      only 2 of the 3 replicas needed to write are available
-                    reads continue
-          way out:  bring back n1
-                    or promote n2
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/a/n1 leaders={votes=0}
+        services: name=shop status=read-only
+        groups: service=shop name=shop replicas=3 live=2 leader=/a/n1 status=read-only writes=no reads=yes data=safe rpo_s=0 rto_s=null
+        advice: service=shop kind=change actions="heal n1"
+        advice: service=shop kind=change actions="accept shop"
+      mentions: |
+        shop 2 3 0 | 2 3 | n1 | n2
+      says: |
+        or promote n2
     - run: check input.yaml
       exit: 0
-      stdout: |
-        input.yaml: no requirements are set. Single points of failure:
-          node n1 stops shop
-          node n2 stops shop
-          node n3 stops shop
-          = fix: add 'survive: [az]' to each service that must outlive the failure of one az
-
-          If one fails  node       az
-          shop          READ-ONLY  READ-ONLY
-
-        passed: no requirements are set
+      facts: |
+        verdict: passed
+        files: file=input.yaml
+          services: name=shop groups=1 tolerance={writes={az=0 node=0} reads={az=2 node=2} data={az=2 node=2}}
+      mentions: |
+        n1 shop | n2 shop | n3 shop | shop
 
 - name: rare-causes
   why: "rare reasons: what was replaced or given up, what has no other cause, and what can't be repaired"
@@ -117,191 +106,138 @@
   steps:
     - run: whatif --verbose mongodb.yaml kill n1 n3 then replace n1 n3
       exit: 0
-      stdout: |
-        outage: if n1 and n3 fail, db stops.
-
-          Service  Quorum         Now   Data           RPO   RTO
-          db       1 up, needs 2  DOWN  may lose 10 s  10 s  unbounded
-
-          why:      only 1 of the 2 replicas needed to read or write is available
-                    recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-          way out:  bring back n1 (loses up to 10 s)
-                    or bring back n3
-                    or force a quorum on n2 (loses recent writes)
-
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=db status=ok
+        groups: service=db name=db replicas=3 live=3 leader=/n2 status=ok writes=yes reads=yes data=tail rpo_s=10 rto_s=10
+      mentions: |
+        db 1 2 10s 10s | 1 2 | 2 3 | n1 10s | n3 | n2 | n1 n3 db | db 3 2 10s 10s 10s | 3 | 2 | 10s | 10s
+      says: |
+        or force a quorum on n2 (loses recent writes)
         data loss: after 'replace n1 n3', db loses writes.
-
-          Service  Quorum         Now      Data       RPO   RTO
-          db       3 up, needs 2  running  LOST 10 s  10 s  10 s
-
-          why:     all 3 replicas are up
-                   recent writes may be lost: replicas that acknowledged them were replaced
-                   the service has resumed, so the missing writes are permanently lost
-                   2 replaced members voted without data
-          pauses:  10 s
-                   elect 10 s
+        recent writes may be lost: replicas that acknowledged them were replaced
+        2 replaced members voted without data
     - run: whatif --verbose ceph.yaml kill c1 c2 then kill n3 then replace n3
       exit: 0
-      stdout: |
-        outage: if c1 and c2 fail, mon stops.
-
-          Service  Quorum              Now      Data             RPO        RTO
-          mon      1 up, needs 2       DOWN     may lose writes  unbounded  unbounded
-          db       3 in sync, needs 2  running  safe             0          0
-
-          why:      mon  only 1 of the 2 replicas needed to read or write is available
-                         recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-          way out:  mon  bring back c1 or c2
-                         or force a quorum on c3, if possible (loses recent writes)
-
-        outage: if n3 fails, both services stop.
-
-          Service  Quorum              Now            Data             RPO        RTO
-          mon      1 up, needs 2       DOWN           may lose writes  unbounded  unbounded
-          └ db     2 in sync, needs 2  WAITS FOR mon  safe             0          unbounded
-
-          why:      mon  only 1 of the 2 replicas needed to read or write is available
-                         recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                    db   a dependency is blocking reads
-                         it lost its leader or an in-sync replica and can't replace it while its dependency mon is not accepting writes
-          way out:  mon  bring back c1 or c2
-                         or force a quorum on c3, if possible (loses recent writes)
-
+      facts: |
+        verdict: outage
+        verdict: outage
+        verdict: outage
+        killed=/c1,/c2 leaders={votes=0}
+        services: name=mon,db status=down
+        groups: service=mon name=mon replicas=3 live=1 leader=/c1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
+        groups: service=db name=db replicas=3 live=2 empty=1 starting=1 leader=/n1 status=down writes=no reads=no data=safe rpo_s=0
+            rto_s=null
+        advice: service=mon kind=change actions="heal c1"
+        advice: service=mon kind=change actions="heal c2"
+        advice: service=db kind=change actions="heal c1"
+        advice: service=db kind=change actions="heal c2"
+        advice: service=mon kind=change actions="accept mon"
+      mentions: |
+        mon 1 2 | db 3 2 0 0 | mon 1 2 | 2 3 | mon c1 c2 | c3 | mon 1 2 | db 2 2 mon 0 | mon 1 2 | 2 3 | db | mon | mon c1 c2 | c3 | mon 1 2
+        db 2 2 mon 0 | mon 1 2 | 2 3 | db 1 mon | 1 mon | mon c1 c2 | c3 | db c1 c2
+      says: |
+        a dependency is blocking reads
+        it lost its leader or an in-sync replica and can't replace it while its dependency mon is not accepting writes
         outage: after 'replace n3', both services stop.
-
-          Service  Quorum              Now            Data             RPO        RTO
-          mon      1 up, needs 2       DOWN           may lose writes  unbounded  unbounded
-          └ db     2 in sync, needs 2  WAITS FOR mon  safe             0          unbounded
-
-          why:      mon  only 1 of the 2 replicas needed to read or write is available
-                         recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                    db   1 replica is new and empty while its dependency mon is not accepting writes
-                         1 replica can't start until its dependency mon is accepting writes
-          way out:  mon  bring back c1 or c2
-                         or force a quorum on c3, if possible (loses recent writes)
-                    db   bring back c1 or c2
-          more:     'faultline revive' has the recovery plan and its precautions
+        1 replica is new and empty while its dependency mon is not accepting writes
+        1 replica can't start until its dependency mon is accepting writes
     - run: whatif --verbose cosmos.yaml kill n1
       exit: 0
-      stdout: |
-        outage: if n1 fails, db stops.
-
-          Service  Quorum        Now   Data             RPO     RTO
-          db       primary down  DOWN  may lose 15 min  15 min  45 min
-
-          why:      the primary is unavailable
-                    the only remaining copy was lagging by up to 15 min
-                    waiting for an operator
-          way out:  bring back n1
-                    or promote n2 (loses up to 15 min, about 45 min)
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/n1 leaders={votes=0}
+        services: name=db status=down
+        groups: service=db name=db replicas=2 live=1 leader=/n1 status=down writes=no reads=no data=stale rpo_s=900 rto_s=2700
+        advice: service=db kind=change actions="heal n1"
+        advice: service=db kind=change actions="accept db"
+      mentions: |
+        db 15min 15min 45min | 15min | n1 | n2 15min 45min
     - run: suggest arbiter.yaml --after 'kill b and drain n5'
       exit: 0
-      stdout: |
-        partly fixable: moving 1 replica helps, but 1 service needs more.
-
-          Service  Move      Across
-          m        n4 to n2  b to a
-
-          Service  Misses  Why
-          m        -       there is nowhere to move its replicas
-
-          fix:  wait until everything that is shut down is back
+      facts: |
+        moves: service=m group=m from=/b/n4 to=/a/n2
+        groups: service=m name=m moves=1 fewest=true
+        impossible: service=m name=m proven=true
+      mentions: |
+        1 1 | m n4 n2 b | m
+      says: |
+        there is nowhere to move its replicas
+        wait until everything that is shut down is back
     - run: suggest kafka.yaml --after 'kill b c'
       exit: 0
-      stdout: |
-        partly fixable: moving 2 replicas helps, but 1 service needs more.
-
-          Service  Move                Across          Still misses
-          db       n3 to n2, n4 to n6  b to a, c to a  spread: {az: 1}, survive: az
-
-          Service  Misses           Why
-          db       spread: {az: 1}  it has 3 replicas, and can use only 1 AZ
-
-          fix:  get 2 more AZs for db, to move 2 replicas
+      facts: |
+        moves: service=db group=db from=/b/n3 to=/a/n2
+        moves: service=db group=db from=/c/n4 to=/a/n6
+        groups: service=db name=db moves=2 fewest=true
+        impossible: service=db name=db proven=true
+        write_latency: service=db median_ms={old=1.5 new=1} worst_ms={old=1.5 new=1}
+      mentions: |
+        2 1 | db n3 n2 n4 n6 b c 1 | db 1 3 1 | 2 db 2
     - run: whatif --verbose bookies.yaml drain n1
       exit: 0
-      stdout: |
+      facts: |
+        verdict: outage
+        drained=/a/n1 leaders={votes=0}
+        services: name=entries status=write-only
+        services: name=brokers status=down
+        groups: service=entries name=entries replicas=2 live=1 status=write-only writes=yes reads=no data=safe rpo_s=0 rto_s=0
+        groups: service=brokers name=brokers replicas=1 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        advice: service=entries kind=change actions="heal n1"
+        advice: service=brokers kind=change actions="heal n1"
+      mentions: |
+        entries 1 2 0 0 | brokers 1 1 entries 0 | entries 1 2 | brokers entries | entries n1
+      says: |
         outage: if n1 is drained, both services stop.
-
-          Service    Quorum                 Now                Data  RPO  RTO
-          entries    1 up, needs 2 to read  NO READS           -     0    0
-          └ brokers  1 of 1 up              WAITS FOR entries  -     0    unbounded
-
-          why:      entries  only 1 of the 2 instances needed to read is available
-                             writes continue
-                    brokers  its dependency entries is not readable
-          way out:  entries  bring back n1
+        only 1 of the 2 instances needed to read is available
+        writes continue
     - run: whatif --verbose postgres.yaml kill n1 n2 then accept db
       exit: 0
-      stdout: |
-        outage: if n1 and n2 fail, db stops.
-
-          Service  Quorum         Now        Data          RPO  RTO
-          db       1 up, needs 2  READ-ONLY  may lose 1 s  1 s  unbounded
-
-          why:      only 1 of the 2 replicas needed to write is available
-                    it lost its leader, and only an operator can replace it
-                    reads continue
-                    recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-          way out:  bring back n1
-                    or promote n3 (loses up to 1 s, about 30 min)
-                    then lower its quorum (new writes have fewer copies)
-
+      facts: |
+        verdict: outage
+        verdict: outage
+        killed=/n1,/n2 leaders={votes=0}
+        services: name=db status=read-only
+        groups: service=db name=db replicas=3 live=1 leader=/n3 status=read-only writes=no reads=yes data=tail rpo_s=1 rto_s=null
+        advice: service=db kind=change actions="heal n1"
+        advice: service=db kind=change actions="heal n2"
+        advice: service=db kind=change actions="accept db"
+      mentions: |
+        db 1 2 1s 1s | 1 2 | 2 3 | n1 | n3 1s 30min | db 1 2 1s 1s | 1 2 | 2 3 | n1 n2 | 30min
+      says: |
+        it lost its leader, and only an operator can replace it
+        then lower its quorum (new writes have fewer copies)
         outage: after 'accept db', db stops and loses writes.
-
-          Service  Quorum         Now        Data      RPO  RTO
-          db       1 up, needs 2  READ-ONLY  LOST 1 s  1 s  unbounded
-
-          why:      only 1 of the 2 replicas needed to write is available
-                    reads continue
-                    recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                    the missing writes are permanently lost
-                    an operator forced recovery from the remaining replicas
-          way out:  bring back n1 or n2
-                    or lower its quorum (new writes have fewer copies, about 30 min)
+        or lower its quorum (new writes have fewer copies, about 30 min)
     - run: whatif --verbose redis.yaml kill n1 n2 then replace n1 n2 and accept db
       exit: 0
-      stdout: |
-        outage: if n1 and n2 fail, db stops.
-
-          Service  Quorum        Now   Data             RPO        RTO
-          db       primary down  DOWN  may lose writes  unbounded  unbounded
-
-          why:      the primary is unavailable
-                    only a backup remains, of unknown age
-                    waiting for a restore from backup
-          way out:  bring back n1 or n2 (loses up to 1 h)
-                    or restore the backup on n3 (loses writes since the backup)
-
-        data loss: after 'replace n1 n2 and accept db', db loses writes.
-
-          Service  Quorum       Now      Data         RPO        RTO
-          db       primary + 1  running  LOST WRITES  unbounded  0
-
-          why:  all 3 replicas are up
-                an operator started it without data, and only a backup remains, of unknown age
-                the service has resumed, so the missing writes are permanently lost
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=db status=ok
+        groups: service=db name=db replicas=3 live=3 overwritten=true leader=/n1 status=ok writes=yes reads=yes data=backup rpo_s=null
+            rto_s=0
+      mentions: |
+        db | n1 n2 1h | n3 | n1 n2 db db | db 1 0 | 3
+      says: |
+        only a backup remains, of unknown age
+        waiting for a restore from backup
+        or restore the backup on n3 (loses writes since the backup)
+        an operator started it without data, and only a backup remains, of unknown age
     - run: whatif --verbose redis.yaml kill n1 n2 n3 then replace n1 n2 n3 and accept db
       exit: 0
-      stdout: |
-        outage: if n1, n2 and n3 fail, db stops.
-
-          Service  Quorum        Now   Data     RPO        RTO
-          db       primary down  DOWN  OFFLINE  unbounded  unbounded
-
-          why:      the primary is unavailable
-                    no copy of the data is up, and there is no backup
-          way out:  bring back n1 or n2 (loses up to 1 h)
-
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=db status=ok
+        groups: service=db name=db replicas=3 live=3 overwritten=true leader=/n1 status=ok writes=yes reads=yes data=lost rpo_s=null
+            rto_s=0
+      mentions: |
+        db | n1 n2 1h | 4 db | db 1 0 | 3
+      says: |
         data loss: after these 4 actions, db loses data.
-
-          Service  Quorum       Now      Data  RPO        RTO
-          db       primary + 1  running  LOST  unbounded  0
-
-          why:  all 3 replicas are up
-                all copies were lost, and an operator started the service without data
-                the service has resumed, so the missing writes are permanently lost
+        all copies were lost, and an operator started the service without data
 
 - name: region-with-two-zones
   files:
@@ -317,51 +253,44 @@
   steps:
     - run: whatif --verbose input.yaml kill us-east-1a
       exit: 0
-      stdout: |
-        at risk: if us-east-1a fails, 2 of 3 services have no spare.
-
-          Service  Quorum          Now       Data  RPO  RTO
-          s        2 AZs, needs 2  no spare  safe  0    0
-          r        1 up, needs 1   no spare  safe  0    0
-          app      1 of 1 up       running   -     0    0
-
-          why:  s  its only replica is up
-                r  1 of 2 replicas is up
-                   losing one more can cause an outage
+      facts: |
+        killed=/us-east-1/us-east-1a leaders={votes=0}
+        services: name=s,app status=ok
+        services: name=r,"s (azs)" status=at-risk
+        groups: service=s name=s replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=r name=r replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service="s (azs)" name=us-east-1 replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        us-east-1a 2 3 | s 2 2 0 0 | r 1 1 0 0 | app 1 1 0 0 | s | r 1 2
     - run: whatif --verbose input.yaml isolate us-east-1a
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/us-east-1/us-east-1a
+        services: name=s,app status=ok
+        services: name=r,"s (azs)" status=at-risk
+        groups: service=s name=s replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=r name=r replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service="s (azs)" name=us-east-1 replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        us-east-1a 2 3 | s 2 2 0 0 | r 2 1 1 0 0 | app 1 1 0 0 | 1 us-east-1a | 2 us-east-1b eu-west-1 | s | r 1 2 1
+      says: |
         at risk: if us-east-1a is isolated, 2 of 3 services have no spare.
-
-          Service  Quorum                 Now       Data  RPO  RTO
-          s        2 AZs, needs 2         no spare  safe  0    0
-          r        side 2: 1 up, needs 1  no spare  safe  0    0
-          app      1 of 1 up              running   -     0    0
-
-          sides:    1: us-east-1a                clients can't write
-                    2: us-east-1b and eu-west-1  clients can write
-          why:      s  its only replica is up
-                    r  1 of 2 replicas is up, 1 is unreachable
-                       losing one more can cause an outage
-                       this assumes that the larger side of the partition keeps the service
-          assumes:  the larger side keeps r, because the file doesn't say what decides a failover
     - run: whatif --verbose input.yaml isolate us-east-1b
       exit: 0
-      stdout: |
-        at risk: if us-east-1b is isolated, 2 of 3 services have no spare.
-
-          Service  Quorum                 Now       Data  RPO  RTO
-          s        2 AZs, needs 2         no spare  safe  0    0
-          r        side 1: 1 up, needs 1  no spare  safe  0    0
-          app      1 of 1 up              running   -     0    0
-
-          sides:    1: us-east-1a and eu-west-1  clients can write
-                    2: us-east-1b                clients can't write
-          why:      s  its only replica is up
-                    r  1 of 2 replicas is up, 1 is unreachable
-                       losing one more can cause an outage
-                       this assumes that the larger side of the partition keeps the service
-          assumes:  the larger side keeps r, because the file doesn't say what decides a failover
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/us-east-1/us-east-1b
+        services: name=s,app status=ok
+        services: name=r,"s (azs)" status=at-risk
+        groups: service=s name=s replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=r name=r replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service="s (azs)" name=us-east-1 replicas=3 live=2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        us-east-1b 2 3 | s 2 2 0 0 | r 1 1 1 0 0 | app 1 1 0 0 | 1 us-east-1a eu-west-1 | 2 us-east-1b | s | r 1 2 1
 
 - name: repair-unknown-size
   files:
@@ -384,66 +313,36 @@
   steps:
     - run: whatif --verbose input.yaml kill n1 then repair
       exit: 0
-      stdout: |
-        pause: if n1 fails, both services pause.
-
-          Service  Quorum              Now       Data  RPO  RTO
-          big      2 in sync, needs 2  no spare  safe  0    32 s
-          other    2 in sync, needs 2  no spare  safe  0    32 s
-
-          why:      big and other  2 of 3 replicas are up
-                                   losing one more can cause an outage
-          pauses:   big and other  32 s
-                                   detect 30 s + elect 2 s
-          leaders:  2 move to n2
-                    n2 leads 2 shards instead of 0
-
-        recovered: after 'repair', both services keep running.
-
-          Service  Quorum              Now      Data  RPO  RTO
-          big      3 in sync, needs 2  running  safe  0    0
-          other    3 in sync, needs 2  running  safe  0    0
-
-          repairs:  1 new replica of big on n4
-                    begins after 10 min, done after 2 h 20 min at the earliest
-                    1 new replica of other on n5
-                    begins after 10 min
-                    the fullest node is n2: 40% before, 40% now
-                    ceph fills no node above 90%
-                    one OSD at 95% stops the writes of all pools
-          assumes:  big keeps a majority of monitors
-                    add them with the system raft, and needs: {monitors: freeze}
+      facts: |
+        killed=/n1 leaders={votes=0}
+        services: name=big,other status=ok
+        repair: fullest={domain=/n2 before=0.4 now=0.4}
+          services: name=big replicas=1 bytes=800000000000 machines=1 begins_s=600 done_s=8600
+          services: name=other replicas=1 machines=1 begins_s=600 done_s=null
+        groups: service=big name=big replicas=3 added=/n4 removed=/n1 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe rpo_s=0
+            rto_s=0
+        groups: service=other name=other replicas=3 added=/n5 removed=/n1 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        assumes: service=big
+      mentions: |
+        n1 | big 2 2 0 32s | 2 2 0 32s | big 2 3 | big 32s | 30s 2s | 2 n2 | n2 2 0 | repair | big 3 2 0 0 | 3 2 0 0 | 1 big n4
+        10min 2h 20min | 1 n5 | 10min | n2 40% 40% | 90% | 95%
     - run: whatif --verbose used.yaml kill n1 then repair
       exit: 0
-      stdout: |
-        pause: if n1 fails, both services pause.
-
-          Service  Quorum              Now       Data  RPO  RTO
-          big      2 in sync, needs 2  no spare  safe  0    32 s
-          other    2 in sync, needs 2  no spare  safe  0    32 s
-
-          why:      big and other  2 of 3 replicas are up
-                                   losing one more can cause an outage
-          pauses:   big and other  32 s
-                                   detect 30 s + elect 2 s
-          leaders:  2 move to n2
-                    n2 leads 2 shards instead of 0
-
-        recovered: after 'repair', both services keep running.
-
-          Service  Quorum              Now      Data  RPO  RTO
-          big      3 in sync, needs 2  running  safe  0    0
-          other    3 in sync, needs 2  running  safe  0    0
-
-          repairs:  1 new replica of big on n4
-                    begins after 10 min, done after 2 h 20 min at the earliest
-                    1 new replica of other on n5
-                    begins after 10 min, done after 43 min at the earliest
-                    the fullest node is n4: 50% before, 90% now
-                    ceph fills no node above 90%
-                    one OSD at 95% stops the writes of all pools
-          assumes:  big keeps a majority of monitors
-                    add them with the system raft, and needs: {monitors: freeze}
+      facts: |
+        killed=/n1 leaders={votes=0}
+        services: name=big,other status=ok
+        repair: fullest={domain=/n4 before=0.5 now=0.9}
+          services: name=big replicas=1 bytes=800000000000 machines=1 begins_s=600 done_s=8600
+          services: name=other replicas=1 bytes=200000000000 machines=1 begins_s=600 done_s=2600
+        groups: service=big name=big replicas=3 added=/n4 removed=/n1 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe rpo_s=0
+            rto_s=0
+        groups: service=other name=other replicas=3 added=/n5 removed=/n1 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe
+            rpo_s=0 rto_s=0
+        assumes: service=big
+      mentions: |
+        n1 | big 2 2 0 32s | 2 2 0 32s | big 2 3 | big 32s | 30s 2s | 2 n2 | n2 2 0 | repair | big 3 2 0 0 | 3 2 0 0 | 1 big n4
+        10min 2h 20min | 1 n5 | 10min 43min | n4 50% 90% | 90% | 95%
 
 - name: rto-everywhere
   why: what waits for a needed service waits as long as that one; a fallback waits, and then fails over
@@ -459,41 +358,41 @@
   steps:
     - run: whatif --verbose input.yaml kill a1 a3
       exit: 0
-      stdout: |
-        outage: if a1 and a3 fail, 2 of 3 services stop.
-
-          Service  Quorum         Now           Data          RPO  RTO
-          db       primary down   DOWN          may lose 1 s  1 s  22 min
-          └ web    2 up, needs 1  WAITS FOR db  safe          0    22 min
-          store    1 up, needs 1  no spare      safe          0    70 s
-
-          why:      db     the primary is unavailable
-                           the only remaining copy was lagging by up to 1 s
-                           waiting for an operator
-                    web    its dependency db is not readable
-                    store  1 of 2 replicas is up
-                           losing one more can cause an outage
-                           it is running in fallback mode: write 'all' relaxed to 'any'
-          way out:  db  bring back a1
-                        or promote b1 (loses up to 1 s, about 22 min)
-          pauses:   store  about 70 s
-                           detect 5 s + fallback delay 60 s + elect 3 s
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/d1/a1,/d1/a3
+        services: name=db,web status=down
+        services: name=store status=at-risk
+        leaders: votes=0
+          to: domain=/d2/b3 shards=1
+        groups: service=db name=db replicas=2 live=1 leader=/d1/a1 status=down writes=no reads=no data=stale rpo_s=1 rto_s=1300
+        groups: service=web name=web replicas=2 live=2 status=down writes=no reads=no data=safe rpo_s=0 rto_s=1300
+        groups: service=store name=store replicas=2 live=1 leader=/d2/b3 status=at-risk writes=yes reads=yes data=safe fallback=true
+            rpo_s=0 rto_s=68
+        advice: service=db kind=change actions="heal a1"
+        advice: service=web kind=change actions="heal a1"
+        advice: service=db kind=change actions="accept db"
+      mentions: |
+        db 1s 1s 22min | web 2 1 db 0 22min | store 1 1 0 70s | db | 1s | web db | store 1 2 | any | db a1 | b1 1s 22min | store 70s
+        5s 60s 3s
+      says: |
+        it is running in fallback mode: write 'all' relaxed to 'any'
+        detect 5 s + fallback delay 60 s + elect 3 s
     - run: whatif input.yaml kill a1 a3 --format json
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": ["/d1/a1", "/d1/a3"], "drained": [], "cuts": [], "services": [
-          {"name": "db", "status": "down", "groups": 1, "writes": {"yes": 0, "partial": 0, "no": 1}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 0, "tail": 0, "stale": 1, "backup": 0, "lost": 0}, "rpo_s": 1, "rto_s": 1300},
-          {"name": "web", "status": "down", "groups": 1, "writes": {"yes": 0, "partial": 0, "no": 1}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 1300},
-          {"name": "store", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 68}], "leaders": {"to": [
-           {"domain": "/d2/b3", "shards": 1}], "votes": 0, "machines": [
-           {"domain": "/d2/b3", "before": 0, "now": 1}]}, "groups": [
-          {"service": "db", "name": "db", "replicas": 2, "live": 1, "leader": "/d1/a1", "status": "down", "writes": "no", "reads": "no", "data": "stale", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 1, "rto_s": 1300, "why": "the primary is unavailable; the only remaining copy was lagging by up to 1 s; waiting for an operator"},
-          {"service": "web", "name": "web", "replicas": 2, "live": 2, "status": "down", "writes": "no", "reads": "no", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 1300, "why": "its dependency db is not readable"},
-          {"service": "store", "name": "store", "replicas": 2, "live": 1, "leader": "/d2/b3", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": true, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 68, "why": "1 of 2 replicas is up; losing one more can cause an outage; it is running in fallback mode: write 'all' relaxed to 'any'"}], "advice": [
-          {"service": "db", "kind": "change", "actions": "heal a1"},
-          {"service": "web", "kind": "change", "actions": "heal a1"},
-          {"service": "db", "kind": "change", "actions": "accept db", "if": ["the failed members stay off"], "costs": ["loses up to 1 s"]}]}
+      facts: |
+        killed=/d1/a1,/d1/a3
+        services: name=db,web status=down
+        services: name=store status=at-risk
+        leaders: votes=0
+          to: domain=/d2/b3 shards=1
+        groups: service=db name=db replicas=2 live=1 leader=/d1/a1 status=down writes=no reads=no data=stale rpo_s=1 rto_s=1300
+        groups: service=web name=web replicas=2 live=2 status=down writes=no reads=no data=safe rpo_s=0 rto_s=1300
+        groups: service=store name=store replicas=2 live=1 leader=/d2/b3 status=at-risk writes=yes reads=yes data=safe fallback=true
+            rpo_s=0 rto_s=68
+        advice: service=db kind=change actions="heal a1"
+        advice: service=web kind=change actions="heal a1"
+        advice: service=db kind=change actions="accept db"
     - run: sql input.yaml --after "kill a1 a3" "SELECT name, rto FROM grps"
       exit: 0
       stdout: |
@@ -530,35 +429,30 @@
   steps:
     - run: whatif --verbose input.yaml kill a c e then replace a c e
       exit: 0
-      stdout: |
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=users status=down
+        groups: service=users name=users replicas=6 live=6 empty=3 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        advice: service=users kind=change actions="accept users"
+      mentions: |
+        users 0 2 | 2 | 10s | users | users 0 2 | 2 | 3
+      says: |
         outage: if a, c and e fail, users stops.
-
-          Service  Quorum         Now   Data     RPO        RTO
-          users    0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
-
-          why:      for some of the data, none of the 2 replicas needed to read or write is available
-                    some of the data has no copy that is up, and there is no backup
-          way out:  bring back a, c and e (loses up to 10 s)
-
-        data loss: after 'replace a c e', users stops and loses data.
-
-          Service  Quorum         Now   Data  RPO        RTO
-          users    0 up, needs 2  DOWN  LOST  unbounded  unbounded
-
-          why:      for some of the data, none of the 2 replicas needed to read or write is available
-                    some of the data has no copy left, and there is no backup
-                    3 replicas are empty
-          way out:  start it empty (loses all data)
-          more:     'faultline revive' has the recovery plan and its precautions
+        for some of the data, none of the 2 replicas needed to read or write is available
+        bring back a, c and e (loses up to 10 s)
+        some of the data has no copy left, and there is no backup
+        start it empty (loses all data)
     - run: can input.yaml kill a c e
       exit: 1
-      stdout: |
+      facts: |
+        verdict: no
+        instead=/r1/b,/r2/d,/r3/f part=/r1/a settled=true answer=no
+        stops: service=users name=users harm=data
+      mentions: |
+        users 0 2
+      says: |
         no: a, c and e can't be killed together. users would stop.
-
-          Service  Quorum         Then  Data
-          users    0 up, needs 2  DOWN  OFFLINE
-
-          instead:  a alone can be killed
 
 - name: whatif-data
   why: what is left of the data, and why
@@ -580,527 +474,252 @@
   steps:
     - run: whatif --verbose input.yaml kill a1 a2
       exit: 0
-      stdout: |
-        outage: if a1 and a2 fail, 7 of 9 services stop, 2 lose writes.
-
-          Service    Quorum              Now          Data             RPO        RTO
-          alone      0 up, needs 1       DOWN         OFFLINE          unbounded  unbounded
-          manual     primary down        DOWN         may lose 2 s     2 s        30 min
-          kept       1 up, needs 2       DOWN         may lose writes  unbounded  unbounded
-          stateless  0 of 2 up           DOWN         -                0          unbounded
-          serves     0 up, needs 2       STALE READS  may lose 60 s    60 s       unbounded
-          insync     1 in sync, needs 2  READ-ONLY    safe             0          unbounded
-          coded      2 nodes, needs 3    READ-ONLY    may lose writes  unbounded  unbounded
-          leader     1 up, needs 1       no spare     LOST 5 s         5 s        2 s
-          auto       primary only        no spare     LOST 2 s         2 s        70 s
-
-          why:      alone      its only replica is unavailable
-                               no copy of the data is up, and there is no backup
-                    manual     the primary is unavailable
-                               the only remaining copy was lagging by up to 2 s
-                               waiting for an operator
-                    kept       only 1 of the 2 replicas needed to read or write is available
-                               recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                    stateless  no instance is available to read or write
-                    serves     none of the 2 voters needed to read or write is available
-                               the remaining replicas may serve stale reads
-                               the only remaining copy was lagging by up to 60 s
-                    insync     only 1 of the 2 in-sync replicas needed to write is available
-                               reads continue
-                    coded      only 2 of the 3 replicas needed to write are available
-                               reads continue
-                               recent writes may be lost: 2 of the 4 replicas that acknowledged writes are down
-                    leader     1 of 3 replicas is up
-                               losing one more can cause an outage
-                               recent writes may be lost: the leader has failed, and only it was guaranteed to have them
-                               the service has resumed, so the missing writes are permanently lost
-                    auto       1 of 2 replicas is up
-                               losing one more can cause an outage
-                               the only remaining copy was lagging by up to 2 s
-                               the service has resumed, so the missing writes are permanently lost
-                               a standby was promoted
-          way out:  alone      bring back a1
-                    manual     bring back a1
-                               or promote b1 (loses up to 2 s, about 30 min)
-                    kept       bring back a1 or a2
-                               or force a quorum on a3, if possible (loses recent writes)
-                    stateless  bring back a1 or a2
-                               or redeploy it on a5
-                    serves     bring back a1 and a2
-                               or force a quorum on b1, if possible (loses recent writes)
-                    insync     bring back a1 or a2
-                               or promote a3
-                               then add a replica on a4
-                    coded      bring back a1 or a2
-          pauses:   leader  2 s
-                            detect 1 s + elect 1 s
-                    auto    70 s
-                            detect 10 s + promote 60 s
-          leaders:  1 moves to a3
-                    1 moves to b1
-                    a3 leads 1 shard instead of 0
-          assumes:  Raft for alone, since no 'system' is set
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/a/a1,/a/a2
+        services: name=insync,coded status=read-only
+        services: name=leader,auto status=at-risk
+        services: name=manual,kept,alone,stateless status=down
+        services: name=serves status=stale
+        leaders: votes=0
+          to: domain=/a/a3,/b/b1 shards=1
+        groups: service=insync name=insync replicas=3 live=1 leader=/a/a1 status=read-only writes=no reads=yes data=safe rpo_s=0
+            rto_s=null
+        groups: service=leader name=leader replicas=3 live=1 leader=/a/a3 status=at-risk writes=yes reads=yes data=tail rpo_s=5 rto_s=2
+        groups: service=coded name=coded replicas=4 live=2 status=read-only writes=no reads=yes data=tail rpo_s=null rto_s=null
+        groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
+        groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
+        groups: service=kept name=kept replicas=4 live=2 leader=/a/a1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
+        groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
+            rto_s=null
+        advice: service=insync kind=change actions="heal a1"
+        advice: service=insync kind=change actions="heal a2"
+        advice: service=coded kind=change actions="heal a1"
+        advice: service=coded kind=change actions="heal a2"
+        advice: service=manual kind=change actions="heal a1"
+        advice: service=kept kind=change actions="heal a1"
+        advice: service=kept kind=change actions="heal a2"
+        advice: service=alone kind=change actions="heal a1"
+        advice: service=stateless kind=change actions="heal a1"
+        advice: service=stateless kind=change actions="heal a2"
+        advice: service=serves kind=change actions="heal a1 a2"
+        advice: service=insync kind=change actions="accept insync"
+        advice: service=manual kind=change actions="accept manual"
+        advice: service=kept kind=change actions="accept kept"
+        advice: service=stateless kind=change actions="add stateless a5"
+        advice: service=serves kind=change actions="accept serves"
+        advice: service=insync kind=change actions="add insync a4"
+      mentions: |
+        alone 0 1 | 2s 2s 30min | kept 1 2 | stateless 0 2 0 | serves 0 2 60s 60s | insync 1 2 0 | coded 2 3 | 1 1 5s 5s 2s | auto 2s 2s 70s
+        alone | 2s | kept 1 2 | 2 3 | stateless | serves 2 | 60s | insync 1 2 | coded 2 3 | 2 4 | 1 3 | auto 1 2 | 2s | alone a1 | a1
+        b1 2s 30min | kept a1 a2 | a3 | stateless a1 a2 | a5 | serves a1 a2 | b1 | insync a1 a2 | a3 | a4 | coded a1 a2 | 2s | 1s 1s
+        auto 70s | 10s 60s | 1 a3 | 1 b1 | a3 1 0
+      says: |
+        no instance is available to read or write
+        recent writes may be lost: the leader has failed, and only it was guaranteed to have them
     - run: whatif --verbose input.yaml kill a1 a2 a3
       exit: 0
-      stdout: |
+      facts: |
+        verdict: outage
+        killed=/a/a1,/a/a2,/a/a3
+        services: name=insync,leader,coded,manual,kept,alone,stateless status=down
+        services: name=auto status=at-risk
+        services: name=serves status=stale
+        leaders: votes=0
+          to: domain=/b/b1 shards=1
+        groups: service=insync name=insync replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=leader name=leader replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=coded name=coded replicas=4 live=1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
+        groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
+        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=14401
+        groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
+            rto_s=null
+        advice: service=insync kind=change actions="heal a1 a2 a3"
+        advice: service=leader kind=change actions="heal a1"
+        advice: service=leader kind=change actions="heal a2"
+        advice: service=leader kind=change actions="heal a3"
+        advice: service=coded kind=change actions="heal a1 a2 a3"
+        advice: service=manual kind=change actions="heal a1"
+        advice: service=kept kind=change actions="heal a1 a2 a3"
+        advice: service=alone kind=change actions="heal a1"
+        advice: service=stateless kind=change actions="heal a1"
+        advice: service=stateless kind=change actions="heal a2"
+        advice: service=serves kind=change actions="heal a1 a2 a3"
+        advice: service=manual kind=change actions="accept manual"
+        advice: service=kept kind=change actions="restore kept on a5"
+        advice: service=stateless kind=change actions="add stateless a4"
+        advice: service=serves kind=change actions="accept serves"
+      mentions: |
+        insync 0 2 | 0 1 | coded 1 3 | alone 0 1 | 2s 2s 30min | kept 0 2 24h 24h 4h | stateless 0 2 0 | serves 0 2 60s 60s | auto 2s 2s 70s
+        insync 2 | coded 1 3 | 1 2 | 1 2 | alone | 2s | kept 2 | 24h | stateless | serves 2 | 60s | auto 1 2 | 2s | insync coded a1 a2 a3
+        a1 | a2 a3 5s | alone a1 | a1 | b1 2s 30min | kept a1 a2 a3 | a5 24h 4h | stateless a1 a2 | a4 | serves a1 a2 a3 | b1 | auto 70s
+        10s 60s
+      says: |
         outage: if a1, a2 and a3 fail, 8 of 9 services stop, auto loses writes.
-
-          Service    Quorum              Now          Data           RPO        RTO
-          insync     0 in sync, needs 2  DOWN         OFFLINE        unbounded  unbounded
-          leader     0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          coded      1 node, needs 3     DOWN         OFFLINE        unbounded  unbounded
-          alone      0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          manual     primary down        DOWN         may lose 2 s   2 s        30 min
-          kept       0 up, needs 2       DOWN         may lose 24 h  24 h       4 h
-          stateless  0 of 2 up           DOWN         -              0          unbounded
-          serves     0 up, needs 2       STALE READS  may lose 60 s  60 s       unbounded
-          auto       primary only        no spare     LOST 2 s       2 s        70 s
-
-          why:      insync     none of the 2 in-sync replicas needed to write is available
-                               no in-sync replica is available to read
-                               no copy of the data is up, and there is no backup
-                    leader     no replica is available to read or write
-                               no copy of the data is up, and there is no backup
-                    coded      only 1 of the 3 replicas needed to write is available
-                               only 1 of the 2 replicas needed to read is available
-                               only 1 of the 2 members needed to reconstruct the data is up, and there is no backup
-                    alone      its only replica is unavailable
-                               no copy of the data is up, and there is no backup
-                    manual     the primary is unavailable
-                               the only remaining copy was lagging by up to 2 s
-                               waiting for an operator
-                    kept       none of the 2 replicas needed to read or write is available
-                               only a backup remains, up to 24 h old
-                               waiting for a restore from backup
-                    stateless  no instance is available to read or write
-                    serves     none of the 2 voters needed to read or write is available
-                               the remaining replicas may serve stale reads
-                               the only remaining copy was lagging by up to 60 s
-                    auto       1 of 2 replicas is up
-                               losing one more can cause an outage
-                               the only remaining copy was lagging by up to 2 s
-                               the service has resumed, so the missing writes are permanently lost
-                               a standby was promoted
-          way out:  insync and coded  bring back a1, a2 and a3
-                    leader            bring back a1
-                                      or bring back a2 or a3 (loses up to 5 s)
-                    alone             bring back a1
-                    manual            bring back a1
-                                      or promote b1 (loses up to 2 s, about 30 min)
-                    kept              bring back a1, a2 and a3
-                                      or restore the backup on a5 (loses up to 24 h, about 4 h)
-                    stateless         bring back a1 or a2
-                                      or redeploy it on a4
-                    serves            bring back a1, a2 and a3
-                                      or force a quorum on b1, if possible (loses recent writes)
-          pauses:   auto  70 s
-                          detect 10 s + promote 60 s
-          assumes:  Raft for alone, since no 'system' is set
-          more:     'faultline revive' has the recovery plan and its precautions
+        1 node, needs 3
+        only 1 of the 2 members needed to reconstruct the data is up, and there is no backup
     - run: whatif --verbose input.yaml kill a1 a2 then heal
       exit: 0
-      stdout: |
-        outage: if a1 and a2 fail, 7 of 9 services stop, 2 lose writes.
-
-          Service    Quorum              Now          Data             RPO        RTO
-          alone      0 up, needs 1       DOWN         OFFLINE          unbounded  unbounded
-          manual     primary down        DOWN         may lose 2 s     2 s        30 min
-          kept       1 up, needs 2       DOWN         may lose writes  unbounded  unbounded
-          stateless  0 of 2 up           DOWN         -                0          unbounded
-          serves     0 up, needs 2       STALE READS  may lose 60 s    60 s       unbounded
-          insync     1 in sync, needs 2  READ-ONLY    safe             0          unbounded
-          coded      2 nodes, needs 3    READ-ONLY    may lose writes  unbounded  unbounded
-          leader     1 up, needs 1       no spare     LOST 5 s         5 s        2 s
-          auto       primary only        no spare     LOST 2 s         2 s        70 s
-
-          why:      alone      its only replica is unavailable
-                               no copy of the data is up, and there is no backup
-                    manual     the primary is unavailable
-                               the only remaining copy was lagging by up to 2 s
-                               waiting for an operator
-                    kept       only 1 of the 2 replicas needed to read or write is available
-                               recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                    stateless  no instance is available to read or write
-                    serves     none of the 2 voters needed to read or write is available
-                               the remaining replicas may serve stale reads
-                               the only remaining copy was lagging by up to 60 s
-                    insync     only 1 of the 2 in-sync replicas needed to write is available
-                               reads continue
-                    coded      only 2 of the 3 replicas needed to write are available
-                               reads continue
-                               recent writes may be lost: 2 of the 4 replicas that acknowledged writes are down
-                    leader     1 of 3 replicas is up
-                               losing one more can cause an outage
-                               recent writes may be lost: the leader has failed, and only it was guaranteed to have them
-                               the service has resumed, so the missing writes are permanently lost
-                    auto       1 of 2 replicas is up
-                               losing one more can cause an outage
-                               the only remaining copy was lagging by up to 2 s
-                               the service has resumed, so the missing writes are permanently lost
-                               a standby was promoted
-          way out:  alone      bring back a1
-                    manual     bring back a1
-                               or promote b1 (loses up to 2 s, about 30 min)
-                    kept       bring back a1 or a2
-                               or force a quorum on a3, if possible (loses recent writes)
-                    stateless  bring back a1 or a2
-                               or redeploy it on a5
-                    serves     bring back a1 and a2
-                               or force a quorum on b1, if possible (loses recent writes)
-                    insync     bring back a1 or a2
-                               or promote a3
-                               then add a replica on a4
-                    coded      bring back a1 or a2
-          pauses:   leader  2 s
-                            detect 1 s + elect 1 s
-                    auto    70 s
-                            detect 10 s + promote 60 s
-          leaders:  1 moves to a3
-                    1 moves to b1
-                    a3 leads 1 shard instead of 0
-
-        data loss: after 'heal', 2 of 9 services lose writes.
-
-          Service    Quorum              Now      Data      RPO  RTO
-          leader     3 up, needs 1       running  LOST 5 s  5 s  0
-          auto       primary + 1         running  LOST 2 s  2 s  0
-          insync     3 in sync, needs 2  running  safe      0    0
-          coded      4 nodes, needs 3    running  safe      0    0
-          manual     primary + 1         running  safe      0    1 s
-          kept       3 up, needs 2       running  safe      0    1 s
-          alone      1 up, needs 1       running  safe      0    1 s
-          stateless  2 of 2 up           running  -         0    0
-          serves     2 up, needs 2       running  safe      0    1 s
-
-          why:      leader  all 3 replicas are up
-                            the service resumed without its most recent writes
-                            they are permanently lost
-                    auto    both replicas are up
-                            the service resumed from stale copies
-                            writes they had not received are permanently lost
-          pauses:   manual, kept, alone and serves  1 s
-                                                    elect 1 s
-          assumes:  Raft for alone, since no 'system' is set
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=insync,leader,coded,manual,auto,kept,alone,stateless,serves status=ok
+        groups: service=insync name=insync replicas=3 live=3 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=leader name=leader replicas=3 live=3 leader=/a/a3 status=ok writes=yes reads=yes data=tail rpo_s=5 rto_s=0
+        groups: service=coded name=coded replicas=4 live=4 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=manual name=manual replicas=2 live=2 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+        groups: service=auto name=auto replicas=2 live=2 leader=/b/b1 status=ok writes=yes reads=yes data=stale rpo_s=2 rto_s=0
+        groups: service=kept name=kept replicas=4 live=4 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+        groups: service=alone name=alone replicas=1 live=1 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+        groups: service=stateless name=stateless replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=serves name=serves replicas=3 live=3 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+      mentions: |
+        alone 0 1 | 2s 2s 30min | kept 1 2 | stateless 0 2 0 | serves 0 2 60s 60s | insync 1 2 0 | coded 2 3 | 1 1 5s 5s 2s | auto 2s 2s 70s
+        alone | 2s | kept 1 2 | 2 3 | stateless | serves 2 | 60s | insync 1 2 | coded 2 3 | 2 4 | 1 3 | auto 1 2 | 2s | alone a1 | a1
+        b1 2s 30min | kept a1 a2 | a3 | stateless a1 a2 | a5 | serves a1 a2 | b1 | insync a1 a2 | a3 | a4 | coded a1 a2 | 2s | 1s 1s
+        auto 70s | 10s 60s | 1 a3 | 1 b1 | a3 1 0 | heal 2 9 | 3 1 5s 5s 0 | auto 1 2s 2s 0 | insync 3 2 0 0 | coded 4 3 0 0 | 1 0 1s
+        kept 3 2 0 1s | alone 1 1 0 1s | stateless 2 2 0 0 | serves 2 2 0 1s | 3 | auto | kept alone serves 1s | 1s
+      says: |
+        the service resumed from stale copies
+        writes they had not received are permanently lost
     - run: whatif --verbose input.yaml kill a1 a2 a3 a4
       exit: 0
-      stdout: |
-        outage: if a1, a2, a3 and a4 fail, 8 of 9 services stop, auto loses writes.
-
-          Service    Quorum              Now          Data           RPO        RTO
-          insync     0 in sync, needs 2  DOWN         OFFLINE        unbounded  unbounded
-          leader     0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          coded      0 nodes, needs 3    DOWN         OFFLINE        unbounded  unbounded
-          alone      0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          manual     primary down        DOWN         may lose 2 s   2 s        30 min
-          kept       0 up, needs 2       DOWN         may lose 24 h  24 h       4 h
-          stateless  0 of 2 up           DOWN         -              0          unbounded
-          serves     0 up, needs 2       STALE READS  may lose 60 s  60 s       unbounded
-          auto       primary only        no spare     LOST 2 s       2 s        70 s
-
-          why:      insync     none of the 2 in-sync replicas needed to write is available
-                               no in-sync replica is available to read
-                               no copy of the data is up, and there is no backup
-                    leader     no replica is available to read or write
-                               no copy of the data is up, and there is no backup
-                    coded      none of the 3 replicas needed to write is available
-                               none of the 2 replicas needed to read is available
-                               no copy of the data is up, and there is no backup
-                    alone      its only replica is unavailable
-                               no copy of the data is up, and there is no backup
-                    manual     the primary is unavailable
-                               the only remaining copy was lagging by up to 2 s
-                               waiting for an operator
-                    kept       none of the 2 replicas needed to read or write is available
-                               only a backup remains, up to 24 h old
-                               waiting for a restore from backup
-                    stateless  no instance is available to read or write
-                    serves     none of the 2 voters needed to read or write is available
-                               the remaining replicas may serve stale reads
-                               the only remaining copy was lagging by up to 60 s
-                    auto       1 of 2 replicas is up
-                               losing one more can cause an outage
-                               the only remaining copy was lagging by up to 2 s
-                               the service has resumed, so the missing writes are permanently lost
-                               a standby was promoted
-          way out:  insync and coded  bring back a1, a2, a3 and a4
-                    leader            bring back a1
-                                      or bring back a2 or a3 (loses up to 5 s)
-                    alone             bring back a1
-                    manual            bring back a1
-                                      or promote b1 (loses up to 2 s, about 30 min)
-                    kept              bring back a1, a2, a3 and a4
-                                      or restore the backup on a5 (loses up to 24 h, about 4 h)
-                    stateless         bring back a1 or a2
-                                      or redeploy it on a5
-                    serves            bring back a1, a2, a3 and a4
-                                      or force a quorum on b1, if possible (loses recent writes)
-          pauses:   auto  70 s
-                          detect 10 s + promote 60 s
-          assumes:  Raft for alone, since no 'system' is set
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/a/a1,/a/a2,/a/a3,/a/a4
+        services: name=insync,leader,coded,manual,kept,alone,stateless status=down
+        services: name=auto status=at-risk
+        services: name=serves status=stale
+        leaders: votes=0
+          to: domain=/b/b1 shards=1
+        groups: service=insync name=insync replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=leader name=leader replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=coded name=coded replicas=4 live=0 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
+        groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
+        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=14401
+        groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
+            rto_s=null
+        advice: service=insync kind=change actions="heal a1 a2 a3 a4"
+        advice: service=leader kind=change actions="heal a1"
+        advice: service=leader kind=change actions="heal a2"
+        advice: service=leader kind=change actions="heal a3"
+        advice: service=coded kind=change actions="heal a1 a2 a3 a4"
+        advice: service=manual kind=change actions="heal a1"
+        advice: service=kept kind=change actions="heal a1 a2 a3 a4"
+        advice: service=alone kind=change actions="heal a1"
+        advice: service=stateless kind=change actions="heal a1"
+        advice: service=stateless kind=change actions="heal a2"
+        advice: service=serves kind=change actions="heal a1 a2 a3 a4"
+        advice: service=manual kind=change actions="accept manual"
+        advice: service=kept kind=change actions="restore kept on a5"
+        advice: service=stateless kind=change actions="add stateless a5"
+        advice: service=serves kind=change actions="accept serves"
+      mentions: |
+        insync 0 2 | 0 1 | coded 0 3 | alone 0 1 | 2s 2s 30min | kept 0 2 24h 24h 4h | stateless 0 2 0 | serves 0 2 60s 60s | auto 2s 2s 70s
+        insync 2 | coded 3 | 2 | alone | 2s | kept 2 | 24h | stateless | serves 2 | 60s | auto 1 2 | 2s | insync coded a1 a2 a3 a4 | a1
+        a2 a3 5s | alone a1 | a1 | b1 2s 30min | kept a1 a2 a3 a4 | a5 24h 4h | stateless a1 a2 | a5 | serves a1 a2 a3 a4 | b1 | auto 70s
+        10s 60s
     - run: whatif --verbose input.yaml kill a
       exit: 0
-      stdout: |
-        outage: if a fails, 8 of 9 services stop, auto loses writes.
-
-          Service    Quorum              Now          Data           RPO        RTO
-          insync     0 in sync, needs 2  DOWN         OFFLINE        unbounded  unbounded
-          leader     0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          coded      0 nodes, needs 3    DOWN         OFFLINE        unbounded  unbounded
-          alone      0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          manual     primary down        DOWN         may lose 2 s   2 s        30 min
-          kept       0 up, needs 2       DOWN         may lose 24 h  24 h       4 h
-          stateless  0 of 2 up           DOWN         -              0          unbounded
-          serves     0 up, needs 2       STALE READS  may lose 60 s  60 s       unbounded
-          auto       primary only        no spare     LOST 2 s       2 s        70 s
-
-          why:      insync     none of the 2 in-sync replicas needed to write is available
-                               no in-sync replica is available to read
-                               no copy of the data is up, and there is no backup
-                    leader     no replica is available to read or write
-                               no copy of the data is up, and there is no backup
-                    coded      none of the 3 replicas needed to write is available
-                               none of the 2 replicas needed to read is available
-                               no copy of the data is up, and there is no backup
-                    alone      its only replica is unavailable
-                               no copy of the data is up, and there is no backup
-                    manual     the primary is unavailable
-                               the only remaining copy was lagging by up to 2 s
-                               waiting for an operator
-                    kept       none of the 2 replicas needed to read or write is available
-                               only a backup remains, up to 24 h old
-                               waiting for a restore from backup
-                    stateless  no instance is available to read or write
-                    serves     none of the 2 voters needed to read or write is available
-                               the remaining replicas may serve stale reads
-                               the only remaining copy was lagging by up to 60 s
-                    auto       1 of 2 replicas is up
-                               losing one more can cause an outage
-                               the only remaining copy was lagging by up to 2 s
-                               the service has resumed, so the missing writes are permanently lost
-                               a standby was promoted
-          way out:  insync, leader, coded and alone  bring back a
-                    manual                           bring back a
-                                                     or promote b1 (loses up to 2 s, about 30 min)
-                    kept                             bring back a
-                                                     or restore the backup on b1 (loses up to 24 h, about 4 h)
-                    stateless                        bring back a
-                                                     or redeploy it on b1
-                    serves                           bring back a
-                                                     or force a quorum on b1, if possible (loses recent writes)
-          pauses:   auto  70 s
-                          detect 10 s + promote 60 s
-          assumes:  Raft for alone, since no 'system' is set
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/a
+        services: name=insync,leader,coded,manual,kept,alone,stateless status=down
+        services: name=auto status=at-risk
+        services: name=serves status=stale
+        leaders: votes=0
+          to: domain=/b shards=1
+        groups: service=insync name=insync replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=leader name=leader replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=coded name=coded replicas=4 live=0 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
+        groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
+        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=14401
+        groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
+            rto_s=null
+        advice: service=insync kind=change actions="heal a"
+        advice: service=leader kind=change actions="heal a"
+        advice: service=coded kind=change actions="heal a"
+        advice: service=manual kind=change actions="heal a"
+        advice: service=kept kind=change actions="heal a"
+        advice: service=alone kind=change actions="heal a"
+        advice: service=stateless kind=change actions="heal a"
+        advice: service=serves kind=change actions="heal a"
+        advice: service=manual kind=change actions="accept manual"
+        advice: service=kept kind=change actions="restore kept on b1"
+        advice: service=stateless kind=change actions="add stateless b1"
+        advice: service=serves kind=change actions="accept serves"
+      mentions: |
+        insync 0 2 | 0 1 | coded 0 3 | alone 0 1 | 2s 2s 30min | kept 0 2 24h 24h 4h | stateless 0 2 0 | serves 0 2 60s 60s | auto 2s 2s 70s
+        insync 2 | coded 3 | 2 | alone | 2s | kept 2 | 24h | stateless | serves 2 | 60s | auto 1 2 | 2s | insync coded alone | b1 2s 30min
+        kept | b1 24h 4h | stateless | b1 | serves | b1 | auto 70s | 10s 60s
     - run: whatif --verbose input.yaml kill a b
       exit: 0
-      stdout: |
-        outage: if a and b fail, all 9 services stop.
-
-          Service    Quorum              Now   Data     RPO        RTO
-          insync     0 in sync, needs 2  DOWN  OFFLINE  unbounded  unbounded
-          leader     0 up, needs 1       DOWN  OFFLINE  unbounded  unbounded
-          coded      0 nodes, needs 3    DOWN  OFFLINE  unbounded  unbounded
-          manual     primary down        DOWN  OFFLINE  unbounded  unbounded
-          auto       primary down        DOWN  OFFLINE  unbounded  unbounded
-          kept       0 up, needs 2       DOWN  OFFLINE  unbounded  unbounded
-          alone      0 up, needs 1       DOWN  OFFLINE  unbounded  unbounded
-          serves     0 up, needs 2       DOWN  OFFLINE  unbounded  unbounded
-          stateless  0 of 2 up           DOWN  -        0          unbounded
-
-          why:      insync           none of the 2 in-sync replicas needed to write is available
-                                     no in-sync replica is available to read
-                                     no copy of the data is up, and there is no backup
-                    leader           no replica is available to read or write
-                                     no copy of the data is up, and there is no backup
-                    coded            none of the 3 replicas needed to write is available
-                                     none of the 2 replicas needed to read is available
-                                     no copy of the data is up, and there is no backup
-                    manual and auto  the primary is unavailable
-                                     no copy of the data is up, and there is no backup
-                    kept             none of the 2 replicas needed to read or write is available
-                                     no copy of the data is up, and there is no backup
-                    alone            its only replica is unavailable
-                                     no copy of the data is up, and there is no backup
-                    serves           none of the 2 voters needed to read or write is available
-                                     no copy of the data is up, and there is no backup
-                    stateless        no instance is available to read or write
-          way out:  insync, leader, coded and 5 more  bring back a
-                    auto                              bring back a
-                                                      or bring back b (loses up to 2 s)
-          assumes:  Raft for alone, since no 'system' is set
+      facts: |
+        verdict: outage
+        killed=/a,/b leaders={votes=0}
+        services: name=insync,leader,coded,manual,auto,kept,alone,stateless,serves status=down
+        groups: service=insync name=insync replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=leader name=leader replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=coded name=coded replicas=4 live=0 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=manual name=manual replicas=2 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=auto name=auto replicas=2 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=kept name=kept replicas=4 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=serves name=serves replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        advice: service=insync kind=change actions="heal a"
+        advice: service=leader kind=change actions="heal a"
+        advice: service=coded kind=change actions="heal a"
+        advice: service=manual kind=change actions="heal a"
+        advice: service=auto kind=change actions="heal a"
+        advice: service=auto kind=change actions="heal b"
+        advice: service=kept kind=change actions="heal a"
+        advice: service=alone kind=change actions="heal a"
+        advice: service=stateless kind=change actions="heal a"
+        advice: service=serves kind=change actions="heal a"
+      mentions: |
+        insync 0 2 | 0 1 | coded 0 3 | auto | kept 0 2 | alone 0 1 | serves 0 2 | stateless 0 2 0 | insync 2 | coded 3 | 2 | auto | kept 2
+        alone | serves 2 | stateless | insync coded 5 | auto | b 2s
     - run: whatif --verbose input.yaml kill a1 then kill a2 a3 then accept manual then heal
       exit: 0
-      stdout: |
-        outage: if a1 fails, 3 of 9 services stop, 2 lose writes.
-
-          Service    Quorum              Now          Data          RPO        RTO
-          alone      0 up, needs 1       DOWN         OFFLINE       unbounded  unbounded
-          manual     primary down        DOWN         may lose 2 s  2 s        30 min
-          serves     1 up, needs 2       STALE READS  safe          0          unbounded
-          leader     2 up, needs 1       degraded     LOST 5 s      5 s        2 s
-          auto       primary only        no spare     LOST 2 s      2 s        70 s
-          insync     2 in sync, needs 2  no spare     safe          0          2 s
-          coded      3 nodes, needs 3    no spare     safe          0          1 s
-          kept       2 up, needs 2       no spare     safe          0          2 s
-          stateless  1 of 2 up           no spare     -             0          1 s
-
-          why:      alone           its only replica is unavailable
-                                    no copy of the data is up, and there is no backup
-                    manual          the primary is unavailable
-                                    the only remaining copy was lagging by up to 2 s
-                                    waiting for an operator
-                    serves          only 1 of the 2 voters needed to read or write is available
-                                    the remaining replicas may serve stale reads
-                    leader          2 of 3 replicas are up
-                                    recent writes may be lost: the leader has failed, and only it was guaranteed to have them
-                                    the service has resumed, so the missing writes are permanently lost
-                    auto            1 of 2 replicas is up
-                                    losing one more can cause an outage
-                                    the only remaining copy was lagging by up to 2 s
-                                    the service has resumed, so the missing writes are permanently lost
-                                    a standby was promoted
-                    insync          2 of 3 replicas are up
-                                    losing one more can cause an outage
-                    coded and kept  3 of 4 replicas are up
-                                    losing one more can cause an outage
-                    stateless       1 of 2 instances is up
-                                    losing one more can cause an outage
-          way out:  alone   bring back a1
-                    manual  bring back a1
-                            or promote b1 (loses up to 2 s, about 30 min)
-                    serves  bring back a1
-                            or force a quorum on a2 and b1, if possible (may lose recent writes)
-          pauses:   leader, insync and kept  2 s
-                                             detect 1 s + elect 1 s
-                    auto                     70 s
-                                             detect 10 s + promote 60 s
-                    coded and stateless      1 s
-                                             detect 1 s
-          leaders:  1 moves to b1
-                    3 are re-elected
-                    a2 leads about 2 shards instead of 0
-
-        outage: if a2 and a3 fail, 8 of 9 services stop, auto loses writes.
-
-          Service    Quorum              Now          Data           RPO        RTO
-          insync     0 in sync, needs 2  DOWN         OFFLINE        unbounded  unbounded
-          leader     0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          coded      1 node, needs 3     DOWN         OFFLINE        unbounded  unbounded
-          alone      0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          manual     primary down        DOWN         may lose 2 s   2 s        30 min
-          kept       0 up, needs 2       DOWN         may lose 24 h  24 h       4 h
-          stateless  0 of 2 up           DOWN         -              0          unbounded
-          serves     0 up, needs 2       STALE READS  may lose 60 s  60 s       unbounded
-          auto       primary only        no spare     LOST 2 s       2 s        0
-
-          why:      insync     none of the 2 in-sync replicas needed to write is available
-                               no in-sync replica is available to read
-                               no copy of the data is up, and there is no backup
-                    leader     no replica is available to read or write
-                               no copy of the data is up, and there is no backup
-                    coded      only 1 of the 3 replicas needed to write is available
-                               only 1 of the 2 replicas needed to read is available
-                               only 1 of the 2 members needed to reconstruct the data is up, and there is no backup
-                    alone      its only replica is unavailable
-                               no copy of the data is up, and there is no backup
-                    manual     the primary is unavailable
-                               the only remaining copy was lagging by up to 2 s
-                               waiting for an operator
-                    kept       none of the 2 replicas needed to read or write is available
-                               only a backup remains, up to 24 h old
-                               waiting for a restore from backup
-                    stateless  no instance is available to read or write
-                    serves     none of the 2 voters needed to read or write is available
-                               the remaining replicas may serve stale reads
-                               the only remaining copy was lagging by up to 60 s
-                    auto       1 of 2 replicas is up
-                               losing one more can cause an outage
-                               the service resumed from stale copies
-                               writes they had not received are permanently lost
-          way out:  insync and coded  bring back a1, a2 and a3
-                    leader            bring back a2 or a3 (loses up to 5 s)
-                    alone             bring back a1
-                    manual            bring back a1
-                                      or promote b1 (loses up to 2 s, about 30 min)
-                    kept              bring back a1, a2 and a3
-                                      or restore the backup on a5 (loses up to 24 h, about 4 h)
-                    stateless         bring back a1 or a2
-                                      or redeploy it on a4
-                    serves            bring back a1, a2 and a3
-                                      or force a quorum on b1, if possible (loses recent writes)
-
-        outage: after 'accept manual', 7 of 9 services stop, 2 lose writes.
-
-          Service    Quorum              Now          Data           RPO        RTO
-          insync     0 in sync, needs 2  DOWN         OFFLINE        unbounded  unbounded
-          leader     0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          coded      1 node, needs 3     DOWN         OFFLINE        unbounded  unbounded
-          alone      0 up, needs 1       DOWN         OFFLINE        unbounded  unbounded
-          kept       0 up, needs 2       DOWN         may lose 24 h  24 h       4 h
-          stateless  0 of 2 up           DOWN         -              0          unbounded
-          serves     0 up, needs 2       STALE READS  may lose 60 s  60 s       unbounded
-          manual     primary only        degraded     LOST 2 s       2 s        0
-          auto       primary only        no spare     LOST 2 s       2 s        0
-
-          why:      insync     none of the 2 in-sync replicas needed to write is available
-                               no in-sync replica is available to read
-                               no copy of the data is up, and there is no backup
-                    leader     no replica is available to read or write
-                               no copy of the data is up, and there is no backup
-                    coded      only 1 of the 3 replicas needed to write is available
-                               only 1 of the 2 replicas needed to read is available
-                               only 1 of the 2 members needed to reconstruct the data is up, and there is no backup
-                    alone      its only replica is unavailable
-                               no copy of the data is up, and there is no backup
-                    kept       none of the 2 replicas needed to read or write is available
-                               only a backup remains, up to 24 h old
-                               waiting for a restore from backup
-                    stateless  no instance is available to read or write
-                    serves     none of the 2 voters needed to read or write is available
-                               the remaining replicas may serve stale reads
-                               the only remaining copy was lagging by up to 60 s
-                    manual     1 of 2 replicas is up
-                               the only remaining copy was lagging by up to 2 s
-                               the service has resumed, so the missing writes are permanently lost
-                               an operator forced recovery from the remaining replicas
-                    auto       1 of 2 replicas is up
-                               losing one more can cause an outage
-                               the service resumed from stale copies
-                               writes they had not received are permanently lost
-          way out:  insync and coded  bring back a1, a2 and a3
-                    leader            bring back a2 or a3 (loses up to 5 s)
-                    alone             bring back a1
-                    kept              bring back a1, a2 and a3
-                                      or restore the backup on a5 (loses up to 24 h, about 4 h)
-                    stateless         bring back a1 or a2
-                                      or redeploy it on a4
-                    serves            bring back a1, a2 and a3
-                                      or force a quorum on b1, if possible (loses recent writes)
-
-        data loss: after 'heal', 3 of 9 services lose writes.
-
-          Service    Quorum              Now      Data      RPO  RTO
-          leader     3 up, needs 1       running  LOST 5 s  5 s  0
-          manual     primary + 1         running  LOST 2 s  2 s  0
-          auto       primary + 1         running  LOST 2 s  2 s  0
-          insync     3 in sync, needs 2  running  safe      0    0
-          coded      4 nodes, needs 3    running  safe      0    0
-          kept       3 up, needs 2       running  safe      0    1 s
-          alone      1 up, needs 1       running  safe      0    1 s
-          stateless  2 of 2 up           running  -         0    0
-          serves     2 up, needs 2       running  safe      0    1 s
-
-          why:      leader           all 3 replicas are up
-                                     the service resumed without its most recent writes
-                                     they are permanently lost
-                    manual and auto  both replicas are up
-                                     the service resumed from stale copies
-                                     writes they had not received are permanently lost
-          pauses:   kept, alone and serves  1 s
-                                            elect 1 s
-          assumes:  Raft for alone, since no 'system' is set
+      facts: |
+        verdict: outage
+        verdict: outage
+        verdict: outage
+        leaders={votes=0}
+        services: name=insync,leader,coded,manual,auto,kept,alone,stateless,serves status=ok
+        groups: service=insync name=insync replicas=3 live=3 leader=/a/a2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=leader name=leader replicas=3 live=3 leader=/a/a2 status=ok writes=yes reads=yes data=tail rpo_s=5 rto_s=0
+        groups: service=coded name=coded replicas=4 live=4 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=manual name=manual replicas=2 live=2 leader=/b/b1 status=ok writes=yes reads=yes data=stale rpo_s=2 rto_s=0
+        groups: service=auto name=auto replicas=2 live=2 leader=/b/b1 status=ok writes=yes reads=yes data=stale rpo_s=2 rto_s=0
+        groups: service=kept name=kept replicas=4 live=4 leader=/a/a2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+        groups: service=alone name=alone replicas=1 live=1 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+        groups: service=stateless name=stateless replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=serves name=serves replicas=3 live=3 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
+      mentions: |
+        alone 0 1 | 2s 2s 30min | serves 1 2 0 | 2 1 5s 5s 2s | auto 2s 2s 70s | insync 2 2 0 2s | coded 3 3 0 1s | kept 2 2 0 2s
+        stateless 1 2 0 1s | alone | 2s | serves 1 2 | 2 3 | auto 1 2 | 2s | insync 2 3 | coded kept 3 4 | stateless 1 2 | alone a1 | a1
+        b1 2s 30min | serves a1 | a2 b1 | insync kept 2s | 1s 1s | auto 70s | 10s 60s | coded stateless 1s | 1s | 1 b1 | 3 | a2 2 0
+        insync 0 2 | 0 1 | coded 1 3 | alone 0 1 | 2s 2s 30min | kept 0 2 24h 24h 4h | stateless 0 2 0 | serves 0 2 60s 60s | auto 2s 2s 0
+        insync 2 | coded 1 3 | 1 2 | 1 2 | alone | 2s | kept 2 | 24h | stateless | serves 2 | 60s | auto 1 2 | insync coded a1 a2 a3
+        a2 a3 5s | alone a1 | a1 | b1 2s 30min | kept a1 a2 a3 | a5 24h 4h | stateless a1 a2 | a4 | serves a1 a2 a3 | b1 | insync 0 2 | 0 1
+        coded 1 3 | alone 0 1 | kept 0 2 24h 24h 4h | stateless 0 2 0 | serves 0 2 60s 60s | 2s 2s 0 | auto 2s 2s 0 | insync 2 | coded 1 3
+        1 2 | 1 2 | alone | kept 2 | 24h | stateless | serves 2 | 60s | 1 2 | 2s | auto 1 2 | insync coded a1 a2 a3 | a2 a3 5s | alone a1
+        kept a1 a2 a3 | a5 24h 4h | stateless a1 a2 | a4 | serves a1 a2 a3 | b1 | heal 3 9 | 3 1 5s 5s 0 | 1 2s 2s 0 | auto 1 2s 2s 0
+        insync 3 2 0 0 | coded 4 3 0 0 | kept 3 2 0 1s | alone 1 1 0 1s | stateless 2 2 0 0 | serves 2 2 0 1s | 3 | auto
+        kept alone serves 1s | 1s
 
 - name: whatif-fallback
   files:
@@ -1119,46 +738,31 @@
   steps:
     - run: whatif --verbose input.yaml kill n2 then kill n1 then heal
       exit: 0
-      stdout: |
-        pause: if n2 fails, pair pauses.
-
-          Service  Quorum         Now       Data  RPO  RTO
-          pair     1 up, needs 1  no spare  safe  0    60 s
-
-          why:     1 of 2 replicas is up
-                   losing one more can cause an outage
-                   it is running in fallback mode: write 'all' relaxed to 'any'
-          pauses:  60 s
-                   fallback delay 60 s
-
-        outage: if n1 fails, pair stops.
-
-          Service  Quorum         Now   Data     RPO        RTO
-          pair     0 up, needs 1  DOWN  OFFLINE  unbounded  unbounded
-
-          why:      no replica is available to read or write
-                    no copy of the data is up, and there is no backup
-                    fallback mode is active: write 'all' relaxed to 'any'
-          way out:  bring back n1
-
-        recovered: after 'heal', pair keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          pair     2 up, needs 2  running  safe  0    0
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=pair status=ok
+        groups: service=pair name=pair replicas=2 live=2 leader=/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        n2 pair | pair 1 1 0 60s | 1 2 | any | 60s | 60s | pair 0 1 | any | n1 | heal pair | pair 2 2 0 0
+      says: |
+        fallback mode is active: write 'all' relaxed to 'any'
     - run: whatif --format json input.yaml kill n2
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": ["/n2"], "drained": [], "cuts": [], "services": [
-          {"name": "pair", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 60}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-          {"service": "pair", "name": "pair", "replicas": 2, "live": 1, "leader": "/n1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": true, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 60, "why": "1 of 2 replicas is up; losing one more can cause an outage; it is running in fallback mode: write 'all' relaxed to 'any'"}]}
+      facts: |
+        killed=/n2 leaders={votes=0}
+        services: name=pair status=at-risk
+        groups: service=pair name=pair replicas=2 live=1 leader=/n1 status=at-risk writes=yes reads=yes data=safe fallback=true rpo_s=0
+            rto_s=60
     # without any replica that could acknowledge writes, it has always been in fallback mode
     - run: whatif --verbose alone.yaml drain n2 --fail-on outage
       exit: 0
-      stdout: |
-        ok: if n2 is drained, db keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          db       1 up, needs 1  running  safe  0    0
+      facts: |
+        drained=/n2 leaders={votes=0}
+        services: name=db status=ok
+        groups: service=db name=db replicas=1 live=1 leader=/n1 status=ok writes=yes reads=yes data=safe fallback=true rpo_s=0 rto_s=0
+      mentions: |
+        n2 db | db 1 1 0 0
 
 - name: whatif-lagging-leader
   why: a new leader that was behind discards newer writes, although another replica has them
@@ -1176,106 +780,47 @@
   steps:
     - run: whatif --verbose input.yaml kill disk1
       exit: 0
-      stdout: |
+      facts: |
+        verdict: outage
+        killed=/a/disk1 leaders={votes=0}
+        services: name=disk status=down
+        services: name=local,quorum status=at-risk
+        services: name=pg status=ok
+        groups: service=disk name=d1 replicas=1 live=0 leader=/a/disk1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=disk name=d2 replicas=1 live=1 leader=/b/disk2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=local name=local replicas=2 live=1 leader=/b/db2 status=at-risk writes=yes reads=yes data=stale rpo_s=1 rto_s=90
+        groups: service=quorum name=quorum replicas=2 live=1 leader=/b/db2 status=at-risk writes=yes reads=yes data=tail rpo_s=null
+            rto_s=2
+        groups: service=pg name=pg replicas=3 live=3 leader=/a/db1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        advice: service=disk kind=change actions="heal disk1"
+      mentions: |
+        disk d1 0 1 | disk d2 1 1 0 0 | local 1s 1s 90s | 1 1 2s | pg 2 1 0 0 | disk d1 | local 1 2 | 1s | 1 disk | 1 2 | 1 2 | 1 disk
+        disk d1 disk1 | local 90s | 30s 60s | 2s | 1s 1s
+      says: |
         outage: if disk1 fails, disk stops, 2 services lose writes.
-
-          Service         Quorum              Now       Data         RPO        RTO
-          disk, shard d1  0 up, needs 1       DOWN      OFFLINE      unbounded  unbounded
-          disk, shard d2  1 up, needs 1       running   safe         0          0
-          local           primary only        no spare  LOST 1 s     1 s        90 s
-          quorum          1 up, needs 1       no spare  LOST WRITES  unbounded  2 s
-          pg              2 in sync, needs 1  running   safe         0          0
-
-          why:      disk, shard d1  its only replica is unavailable
-                                    no copy of the data is up, and there is no backup
-                    local           1 of 2 replicas is up
-                                    losing one more can cause an outage
-                                    newer writes on other replicas are discarded, because the new leader was lagging by up to 1 s
-                                    the service has resumed, so the missing writes are permanently lost
-                                    1 replica is not serving: service disk is unavailable in its own site
-                                    a standby was promoted
-                    quorum          1 of 2 replicas is up
-                                    losing one more can cause an outage
-                                    recent writes may be lost: the service continued without 1 of the 2 replicas that acknowledged them
-                                    the service has resumed, so the missing writes are permanently lost
-                                    1 replica is not serving: service disk is unavailable in its own site
-          way out:  disk, shard d1  bring back disk1
-          pauses:   local   90 s
-                            detect 30 s + promote 60 s
-                    quorum  2 s
-                            detect 1 s + elect 1 s
+        newer writes on other replicas are discarded, because the new leader was lagging by up to 1 s
+        1 replica is not serving: service disk is unavailable in its own site
+        recent writes may be lost: the service continued without 1 of the 2 replicas that acknowledged them
     - run: whatif --verbose input.yaml kill db1 then accept pg then heal db1
       exit: 0
-      stdout: |
-        outage: if db1 fails, pg stops, 2 services lose writes.
-
-          Service         Quorum         Now        Data         RPO        RTO
-          pg              no leader      READ-ONLY  safe         0          30 min
-          local           primary only   no spare   LOST 1 s     1 s        90 s
-          quorum          1 up, needs 1  no spare   LOST WRITES  unbounded  2 s
-          disk, 2 shards  1 up, needs 1  running    safe         0          0
-
-          why:      pg      no replica eligible to lead is known to have the latest data
-                            reads continue
-                            waiting for an operator
-                    local   1 of 2 replicas is up
-                            losing one more can cause an outage
-                            the only remaining copy was lagging by up to 1 s
-                            the service has resumed, so the missing writes are permanently lost
-                            a standby was promoted
-                    quorum  1 of 2 replicas is up
-                            losing one more can cause an outage
-                            recent writes may be lost: 1 of the 2 replicas that acknowledged writes is down
-                            the service has resumed, so the missing writes are permanently lost
-          way out:  pg  bring back db1
-                        or promote db3 (loses up to 30 s, about 30 min)
-          pauses:   local   90 s
-                            detect 30 s + promote 60 s
-                    quorum  2 s
-                            detect 1 s + elect 1 s
-          leaders:  2 move to db2
-                    db2 leads 2 shards instead of 0
-
-        data loss: after 'accept pg', 3 of 4 services lose writes.
-
-          Service         Quorum              Now       Data         RPO        RTO
-          local           primary only        no spare  LOST 1 s     1 s        0
-          quorum          1 up, needs 1       no spare  LOST WRITES  unbounded  0
-          pg              2 in sync, needs 1  degraded  LOST 30 s    30 s       10 s
-          disk, 2 shards  1 up, needs 1       running   safe         0          0
-
-          why:     local   1 of 2 replicas is up
-                           losing one more can cause an outage
-                           the service resumed from stale copies
-                           writes they had not received are permanently lost
-                   quorum  1 of 2 replicas is up
-                           losing one more can cause an outage
-                           the service resumed without its most recent writes
-                           they are permanently lost
-                   pg      2 of 3 replicas are up
-                           newer writes on other replicas are discarded, because the new leader was lagging by up to 30 s
-                           the service has resumed, so the missing writes are permanently lost
-                           an operator forced recovery from the remaining replicas
-          pauses:  pg  10 s
-                       resume 10 s
-
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=disk,local,quorum,pg status=ok
+        groups: service=disk name=d1 replicas=1 live=1 leader=/a/disk1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=disk name=d2 replicas=1 live=1 leader=/b/disk2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=local name=local replicas=2 live=2 leader=/b/db2 status=ok writes=yes reads=yes data=stale rpo_s=1 rto_s=0
+        groups: service=quorum name=quorum replicas=2 live=2 leader=/b/db2 status=ok writes=yes reads=yes data=tail rpo_s=null rto_s=0
+        groups: service=pg name=pg replicas=3 live=3 leader=/c/db3 status=ok writes=yes reads=yes data=stale rpo_s=30 rto_s=0
+      mentions: |
+        pg 0 30min | local 1s 1s 90s | 1 1 2s | disk 2 1 1 0 0 | pg | local 1 2 | 1s | 1 2 | 1 2 | pg db1 | db3 30s 30min | local 90s
+        30s 60s | 2s | 1s 1s | 2 db2 | db2 2 0 | pg 3 4 | local 1s 1s 0 | 1 1 0 | pg 2 1 30s 30s 10s | disk 2 1 1 0 0 | local 1 2 | 1 2
+        pg 2 3 | 30s | pg 10s | 10s | db1 3 4 | local 1 1s 1s 0 | 2 1 0 | pg 2 1 30s 30s 0 | disk 2 1 1 0 0 | local | pg 3
+      says: |
+        no leader
+        no replica eligible to lead is known to have the latest data
+        resume 10 s
         data loss: if db1 comes back, 3 of 4 services lose writes.
-
-          Service         Quorum              Now      Data         RPO        RTO
-          local           primary + 1         running  LOST 1 s     1 s        0
-          quorum          2 up, needs 1       running  LOST WRITES  unbounded  0
-          pg              2 in sync, needs 1  running  LOST 30 s    30 s       0
-          disk, 2 shards  1 up, needs 1       running  safe         0          0
-
-          why:  local   both replicas are up
-                        the service resumed from stale copies
-                        writes they had not received are permanently lost
-                quorum  both replicas are up
-                        the service resumed without its most recent writes
-                        they are permanently lost
-                pg      all 3 replicas are up
-                        the service resumed from stale copies
-                        writes they had not received are permanently lost
 
 - name: whatif-scopes
   why: why, for expressions over domains
@@ -1292,87 +837,74 @@
   steps:
     - run: whatif --verbose input.yaml kill a1 a2
       exit: 0
-      stdout: |
-        outage: if a1 and a2 fail, 2 of 4 services stop.
-
-          Service  Quorum                        Now                 Data             RPO        RTO
-          each     1 up, needs 2 per datacenter  READ-ONLY           safe             0          unbounded
-          stretch  0 up, needs 1 per datacenter  READ-ONLY           safe             0          unbounded
-          local    1 of 2 datacenters            SOME REQUESTS FAIL  may lose writes  unbounded  1 s
-          most     2 datacenters, needs 2        degraded            safe             0          2 s
-
-          why:      each     a has only 1 of the 2 replicas required in each dc to write
-                             reads continue
-                    stretch  a has no replica, and each dc needs one to write
-                             reads continue
-                    local    only 1 of 2 domains at level dc has enough replicas to read or write: a has 1 of 2
-                             recent writes may be lost: 2 of the 6 replicas that acknowledged writes are down
-                    most     7 of 9 replicas are up
-          way out:  each     bring back a1 or a2
-                             or force a quorum on a3, b1, b2 and 4 more, if possible (may lose recent writes)
-                    stretch  bring back a1
-                             or force a quorum on b1 and b2, if possible (may lose recent writes)
-                    local    bring back a1 or a2
-          pauses:   local  1 s
-                           detect 1 s
-                    most   2 s
-                           detect 1 s + elect 1 s
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/a/a1,/a/a2 leaders={votes=1}
+        services: name=each,stretch status=read-only
+        services: name=local,most status=degraded
+        groups: service=each name=each replicas=9 live=7 leader=/a/a1 status=read-only writes=no reads=yes data=safe rpo_s=0 rto_s=null
+        groups: service=local name=local replicas=6 live=4 status=degraded writes=partial reads=partial data=tail rpo_s=null rto_s=1
+        groups: service=most name=most replicas=9 live=7 leader=/a/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=stretch name=stretch replicas=3 live=2 leader=/a/a1 status=read-only writes=no reads=yes data=safe rpo_s=0
+            rto_s=null
+        advice: service=each kind=change actions="heal a1"
+        advice: service=each kind=change actions="heal a2"
+        advice: service=local kind=change actions="heal a1"
+        advice: service=local kind=change actions="heal a2"
+        advice: service=stretch kind=change actions="heal a1"
+        advice: service=each kind=change actions="accept each"
+        advice: service=stretch kind=change actions="accept stretch"
+      mentions: |
+        each 1 2 0 | stretch 0 1 0 | local 1 2 1s | most 2 2 0 2s | each 1 2 each | stretch each | local 1 2 1 2 | 2 6 | most 7 9
+        each a1 a2 | a3 b1 b2 4 | stretch a1 | b1 b2 | local a1 a2 | local 1s | 1s | most 2s | 1s 1s
+      says: |
+        2 datacenters, needs 2
+        a has only 1 of the 2 replicas required in each dc to write
+        a has no replica, and each dc needs one to write
+        or force a quorum on a3, b1, b2 and 4 more, if possible (may lose recent writes)
     - run: whatif --verbose input.yaml kill a
       exit: 0
-      stdout: |
-        outage: if a fails, 2 of 4 services stop.
-
-          Service  Quorum                        Now                 Data             RPO        RTO
-          each     0 up, needs 2 per datacenter  READ-ONLY           safe             0          unbounded
-          stretch  0 up, needs 1 per datacenter  READ-ONLY           safe             0          unbounded
-          local    1 of 2 datacenters            SOME REQUESTS FAIL  may lose writes  unbounded  1 s
-          most     2 datacenters, needs 2        degraded            safe             0          2 s
-
-          why:      each     a has none of the 2 replicas required in each dc to write
-                             reads continue
-                    stretch  a has no replica, and each dc needs one to write
-                             reads continue
-                    local    only 1 of 2 domains at level dc has enough replicas to read or write: a has 0 of 2
-                             recent writes may be lost: 3 of the 6 replicas that acknowledged writes are down
-                    most     6 of 9 replicas are up
-          way out:  each     bring back a
-                             or force a quorum on b1, b2, b3 and 3 more, if possible (may lose recent writes)
-                    stretch  bring back a
-                             or force a quorum on b1 and b2, if possible (may lose recent writes)
-                    local    bring back a
-          pauses:   local  1 s
-                           detect 1 s
-                    most   2 s
-                           detect 1 s + elect 1 s
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/a leaders={votes=1}
+        services: name=each,stretch status=read-only
+        services: name=local,most status=degraded
+        groups: service=each name=each replicas=9 live=6 leader=/a/a1 status=read-only writes=no reads=yes data=safe rpo_s=0 rto_s=null
+        groups: service=local name=local replicas=6 live=3 status=degraded writes=partial reads=partial data=tail rpo_s=null rto_s=1
+        groups: service=most name=most replicas=9 live=6 leader=/b/b1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=stretch name=stretch replicas=3 live=2 leader=/a/a1 status=read-only writes=no reads=yes data=safe rpo_s=0
+            rto_s=null
+        advice: service=each kind=change actions="heal a"
+        advice: service=local kind=change actions="heal a"
+        advice: service=stretch kind=change actions="heal a"
+        advice: service=each kind=change actions="accept each"
+        advice: service=stretch kind=change actions="accept stretch"
+      mentions: |
+        each 0 2 0 | stretch 0 1 0 | local 1 2 1s | most 2 2 0 2s | each 2 each | stretch each | local 1 2 0 2 | 3 6 | most 6 9 | each
+        b1 b2 b3 3 | stretch | b1 b2 | local | local 1s | 1s | most 2s | 1s 1s
     - run: whatif --verbose input.yaml kill a b
       exit: 0
-      stdout: |
-        outage: if a and b fail, all 4 services stop.
-
-          Service  Quorum                        Now        Data             RPO        RTO
-          local    0 of 2 datacenters            DOWN       OFFLINE          unbounded  unbounded
-          stretch  0 up, needs 2                 DOWN       OFFLINE          unbounded  unbounded
-          most     1 datacenter, needs 2         DOWN       may lose writes  unbounded  unbounded
-          each     0 up, needs 2 per datacenter  READ-ONLY  safe             0          unbounded
-
-          why:      local    no domain at level dc has enough replicas to read or write, 1 is needed: a has 0 of 2
-                             no copy of the data is up, and there is no backup
-                    stretch  none of the 2 replicas needed to write is available
-                             a has no replica, and each dc needs one to write
-                             no replica is available to read
-                             no copy of the data is up, and there is no backup
-                    most     1 of 3 domains at level dc has enough replicas to read or write, 2 are needed: a has 0 of 2
-                             recent writes may be lost: 6 of the 9 replicas that acknowledged writes are down
-                    each     a has none of the 2 replicas required in each dc to write
-                             reads continue
-          way out:  local and stretch  bring back a and b
-                    most               bring back a or b
-                                       or force a quorum on c1, c2 and c3, if possible (loses recent writes)
-                    each               bring back a and b
-                                       or force a quorum on c1, c2 and c3, if possible (may lose recent writes)
-          more:     'faultline revive' has the recovery plan and its precautions
+      facts: |
+        verdict: outage
+        killed=/a,/b leaders={votes=0}
+        services: name=each status=read-only
+        services: name=local,most,stretch status=down
+        groups: service=each name=each replicas=9 live=3 leader=/a/a1 status=read-only writes=no reads=yes data=safe rpo_s=0 rto_s=null
+        groups: service=local name=local replicas=6 live=0 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        groups: service=most name=most replicas=9 live=3 leader=/a/a1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
+        groups: service=stretch name=stretch replicas=3 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
+        advice: service=each kind=change actions="heal a b"
+        advice: service=local kind=change actions="heal a b"
+        advice: service=most kind=change actions="heal a"
+        advice: service=most kind=change actions="heal b"
+        advice: service=stretch kind=change actions="heal a b"
+        advice: service=each kind=change actions="accept each"
+        advice: service=most kind=change actions="accept most"
+      mentions: |
+        local 0 2 | stretch 0 2 | most 1 2 | each 0 2 0 | local 1 0 2 | stretch 2 | each | most 1 3 2 0 2 | 6 9 | each 2 each
+        local stretch b | most b | c1 c2 c3 | each b | c1 c2 c3
+      says: |
+        1 datacenter, needs 2
 
 - name: whatif-second-pause
   why: 'writes pause again, for as long as in the step before: the leader forgot its fallback mode'
@@ -1384,31 +916,15 @@
         db: {system: mysql-semisync, replicas: [n1, n2]}
   run: whatif --verbose input.yaml kill n2 then kill n1 and heal n1
   exit: 0
-  stdout: |
-    pause: if n2 fails, db pauses.
-
-      Service  Quorum         Now       Data  RPO  RTO
-      db       1 up, needs 1  no spare  safe  0    10 s
-
-      why:     1 of 2 replicas is up
-               losing one more can cause an outage
-               it is running in fallback mode: ack '2' relaxed to 'leader'
-      pauses:  10 s
-               fallback delay 10 s
-
-    pause: after 'kill n1 and heal n1', db pauses.
-
-      Service  Quorum         Now       Data  RPO  RTO
-      db       1 up, needs 1  no spare  safe  0    10 s
-
-      why:      1 of 2 replicas is up
-                losing one more can cause an outage
-                it is running in fallback mode: ack '2' relaxed to 'leader'
-      pauses:   10 s
-                fallback delay 10 s
-      assumes:  each commit is on disk
-                check that innodb_flush_log_at_trx_commit is '1':
-                  mysql -e "SHOW GLOBAL VARIABLES LIKE 'innodb_flush_log_at_trx_commit'"
+  facts: |
+    killed=/n2 leaders={votes=0}
+    services: name=db status=at-risk
+    groups: service=db name=db replicas=2 live=1 leader=/n1 status=at-risk writes=yes reads=yes data=safe fallback=true rpo_s=0
+        rto_s=10
+    assumes: service=db run="mysql -e \"SHOW GLOBAL VARIABLES LIKE 'innodb_flush_log_at_trx_commit'\""
+        setting=innodb_flush_log_at_trx_commit allowed=1
+  mentions: |
+    n2 db | db 1 1 0 10s | 1 2 | 2 | 10s | 10s | n1 n1 db | db 1 1 0 10s | 1 2 | 2 | 10s | 10s
 
 - name: replace-in-dead-rack
   why: A node that stays down must not seem to be back.

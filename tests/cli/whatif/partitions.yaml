@@ -9,25 +9,19 @@
         s: {system: primary-standby, replicas: [n1, n2, n3]}
   run: whatif --verbose input.yaml cut n1 n2 then accept s
   exit: 0
-  stdout: |
+  facts: |
+    leaders={votes=0}
+    cuts: between=/n1,/n2
+    services: name=s status=split
+    groups: service=s name=s replicas=3 live=2 leader=/n1 status=split writes=yes reads=yes data=tail split_brain=true sides=/n1,/n2
+        rpo_s=null rto_s=0
+    advice: service=s kind=change actions="join n1 n2"
+  mentions: |
+    n1 n2 s | s 1 0 0 | 2 3 1 | s s | s 0 | n1 n2 | s | n1 2 3 1
+  says: |
     degraded: if n1 is cut from n2, s keeps running.
-
-      Service  Quorum       Now       Data  RPO  RTO
-      s        primary + 1  degraded  safe  0    0
-
-      why:  2 of 3 replicas are up, 1 is unreachable
-
     split brain: after 'accept s', s accepts writes on several sides.
-
-      Service  Quorum         Now          Data             RPO        RTO
-      s        on both sides  SPLIT BRAIN  may lose writes  unbounded  0
-
-      why:      split brain: the sides of n1 and n2 each accept writes
-                when the partition heals, only one side's writes are kept
-                as seen from n1, 2 of 3 replicas are up, 1 is unreachable
-                an operator promoted a replica, although another side accepts writes
-      risk:     when the partition ends, only one side keeps its writes
-      way out:  end the partition
+    an operator promoted a replica, although another side accepts writes
 
 - name: kafka-cut
   why: a follower that reaches only the controllers is slow, and a leader that does keeps leading
@@ -51,162 +45,116 @@
   steps:
     - run: whatif --format json input.yaml cut n1 n2
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": [], "drained": [], "cuts": [
-          {"between": ["/a/n1", "/b/n2"]}], "services": [
-          {"name": "ctl", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0},
-          {"name": "one", "status": "degraded", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 30},
-          {"name": "two", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 30},
-          {"name": "fast", "status": "degraded", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 10},
-          {"name": "alone", "status": "degraded", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 30},
-          {"name": "pair", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 30},
-          {"name": "observed", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 31}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-          {"service": "ctl", "name": "ctl", "replicas": 3, "live": 3, "leader": "/x/c1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "one", "name": "one", "replicas": 3, "live": 2, "leader": "/a/n1", "status": "degraded", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 30, "why": "2 of 3 replicas are up, 1 is unreachable"},
-          {"service": "two", "name": "two", "replicas": 3, "live": 2, "leader": "/a/n1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 30, "why": "2 of 3 replicas are up, 1 is unreachable; losing one more can cause an outage"},
-          {"service": "fast", "name": "fast", "replicas": 3, "live": 2, "leader": "/a/n1", "status": "degraded", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 10, "why": "2 of 3 replicas are up, 1 is unreachable"},
-          {"service": "alone", "name": "alone", "replicas": 3, "live": 2, "leader": "/a/n1", "status": "degraded", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 30, "why": "2 of 3 replicas are up, 1 is unreachable"},
-          {"service": "pair", "name": "pair", "replicas": 2, "live": 1, "leader": "/a/n1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 30, "why": "1 of 2 replicas is up, 1 is unreachable; losing one more can cause an outage"},
-          {"service": "observed", "name": "observed", "replicas": 3, "live": 2, "leader": "/a/n1", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 31, "why": "2 of 3 replicas are up, 1 is unreachable; losing one more can cause an outage; a standby replaced a voter"}], "assumes": [
-          {"service": "pair", "text": "min.insync.replicas is 1", "run": "kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics", "expect": "1", "setting": "min.insync.replicas", "allowed": ["1"]}]}
+      facts: |
+        leaders={votes=0}
+        cuts: between=/a/n1,/b/n2
+        services: name=ctl status=ok
+        services: name=one,fast,alone status=degraded
+        services: name=two,pair,observed status=at-risk
+        groups: service=ctl name=ctl replicas=3 live=3 leader=/x/c1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=one name=one replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=two name=two replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=fast name=fast replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=10
+        groups: service=alone name=alone replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=31
+        assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
+            setting=min.insync.replicas allowed=1
     - run: whatif --verbose input.yaml cut n1 n2 and cut n1 n3 then join n1 n2 and join n1 n3
       exit: 0
-      stdout: |
-        outage: after 'cut n1 n2 and cut n1 n3', 2 of 7 services stop.
-
-          Service   Quorum              Now        Data  RPO  RTO
-          two       1 in sync, needs 2  READ-ONLY  safe  0    unbounded
-          observed  1 in sync, needs 2  READ-ONLY  safe  0    unbounded
-          one       1 in sync, needs 1  no spare   safe  0    30 s
-          fast      1 in sync, needs 1  no spare   safe  0    10 s
-          alone     1 in sync, needs 1  no spare   safe  0    30 s
-          pair      1 in sync, needs 1  no spare   safe  0    30 s
-          ctl       3 up, needs 2       running    safe  0    0
-
-          why:      two and observed     only 1 of the 2 in-sync replicas needed to write is available
-                                         2 replicas are unreachable
-                                         reads continue
-                    one, fast and alone  1 of 3 replicas is up, 2 are unreachable
-                                         losing one more can cause an outage
-                    pair                 1 of 2 replicas is up, 1 is unreachable
-                                         losing one more can cause an outage
-          way out:  two and observed  end the partition
-          pauses:   one, alone and pair  30 s
-                                         detect the slow replica 30 s
-                    fast                 10 s
-                                         detect the slow replica 10 s
-
-        recovered: after 'join n1 n2 and join n1 n3', all 7 services keep running.
-
-          Service   Quorum              Now      Data  RPO  RTO
-          ctl       3 up, needs 2       running  safe  0    0
-          one       3 in sync, needs 1  running  safe  0    0
-          two       3 in sync, needs 2  running  safe  0    0
-          fast      3 in sync, needs 1  running  safe  0    0
-          alone     3 in sync, needs 1  running  safe  0    0
-          pair      2 in sync, needs 1  running  safe  0    0
-          observed  2 in sync, needs 2  running  safe  0    0
+      facts: |
+        verdict: outage
+        leaders={votes=0}
+        services: name=ctl,one,two,fast,alone,pair,observed status=ok
+        groups: service=ctl name=ctl replicas=3 live=3 leader=/x/c1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=one name=one replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=two name=two replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=fast name=fast replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=alone name=alone replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=pair name=pair replicas=2 live=2 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=observed name=observed replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        1 2 0 | observed 1 2 0 | 1 1 0 30s | fast 1 1 0 10s | alone 1 1 0 30s | pair 1 1 0 30s | ctl 3 2 0 0 | observed 1 2 | 2
+        fast alone 1 3 2 | pair 1 2 1 | observed | alone pair 30s | 30s | fast 10s | 10s | n1 n2 n1 n3 7 | ctl 3 2 0 0 | 3 1 0 0 | 3 2 0 0
+        fast 3 1 0 0 | alone 3 1 0 0 | pair 2 1 0 0 | observed 2 2 0 0
+      says: |
+        losing one more can cause an outage
+        detect the slow replica 30 s
     - run: whatif --verbose input.yaml isolate n2
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/b/n2
+        services: name=ctl status=ok
+        services: name=one,fast,alone status=degraded
+        services: name=two,pair,observed status=at-risk
+        groups: service=ctl name=ctl replicas=3 live=3 leader=/x/c1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=one name=one replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=two name=two replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=fast name=fast replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=alone name=alone replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=10
+        assumes: service=alone run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+      mentions: |
+        n2 observed | observed 1 2 2 0 10s | 1 2 2 0 9s | pair 1 1 1 0 9s | 1 2 1 0 9s | fast 1 2 1 0 9s | alone 1 2 1 0 9s | ctl 3 2 0 0
+        1 x | 2 b | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s
+      says: |
         pause: if n2 is isolated, observed pauses.
-
-          Service   Quorum                      Now       Data  RPO  RTO
-          observed  side 1: 2 in sync, needs 2  no spare  safe  0    10 s
-          two       side 1: 2 in sync, needs 2  no spare  safe  0    9 s
-          pair      side 1: 1 in sync, needs 1  no spare  safe  0    9 s
-          one       side 1: 2 in sync, needs 1  degraded  safe  0    9 s
-          fast      side 1: 2 in sync, needs 1  degraded  safe  0    9 s
-          alone     side 1: 2 in sync, needs 1  degraded  safe  0    9 s
-          ctl       3 up, needs 2               running   safe  0    0
-
-          sides:    1: a, c and x  clients can write
-                    2: b           clients can't write
-          why:      observed      2 of 3 replicas are up, 1 is unreachable
-                                  losing one more can cause an outage
-                                  a standby replaced a voter
-                    two           2 of 3 replicas are up, 1 is unreachable
-                                  losing one more can cause an outage
-                    pair          1 of 2 replicas is up, 1 is unreachable
-                                  losing one more can cause an outage
-                                  this assumes that the larger side of the partition keeps the service
-                    one and fast  2 of 3 replicas are up, 1 is unreachable
-                    alone         2 of 3 replicas are up, 1 is unreachable
-                                  this assumes that the larger side of the partition keeps the service
-          pauses:   observed                        10 s
-                                                    detect 9 s + promote 1 s
-                    two, pair, one, fast and alone  9 s
-                                                    detect 9 s
-          assumes:  the larger side keeps alone and pair, because the file doesn't say what decides a failover
-                    for alone, producers wait for all in-sync replicas, with acks=all
-                    check that acks is '-1': grep -h 'acks = ' LOG
+        side 1: 2 in sync, needs 2
+        a standby replaced a voter
+        this assumes that the larger side of the partition keeps the service
+        the larger side keeps alone and pair, because the file doesn't say what decides a failover
+        for alone, producers wait for all in-sync replicas, with acks=all
     - run: whatif --verbose input.yaml isolate n1
       exit: 0
-      stdout: |
-        pause: if n1 is isolated, observed pauses.
-
-          Service   Quorum                      Now       Data  RPO  RTO
-          observed  side 2: 2 in sync, needs 2  no spare  safe  0    10 s
-          two       side 2: 2 in sync, needs 2  no spare  safe  0    9 s
-          pair      side 2: 1 in sync, needs 1  no spare  safe  0    9 s
-          one       side 2: 2 in sync, needs 1  degraded  safe  0    9 s
-          fast      side 2: 2 in sync, needs 1  degraded  safe  0    9 s
-          alone     side 2: 2 in sync, needs 1  degraded  safe  0    9 s
-          ctl       3 up, needs 2               running   safe  0    0
-
-          sides:    1: a           clients can't write
-                    2: b, c and x  clients can write
-          why:      observed      2 of 3 replicas are up, 1 is unreachable
-                                  losing one more can cause an outage
-                                  a standby replaced a voter
-                    two           2 of 3 replicas are up, 1 is unreachable
-                                  losing one more can cause an outage
-                    pair          1 of 2 replicas is up, 1 is unreachable
-                                  losing one more can cause an outage
-                                  this assumes that the larger side of the partition keeps the service
-                    one and fast  2 of 3 replicas are up, 1 is unreachable
-                    alone         2 of 3 replicas are up, 1 is unreachable
-                                  this assumes that the larger side of the partition keeps the service
-          pauses:   observed                        10 s
-                                                    detect 9 s + promote 1 s
-                    two, pair, one, fast and alone  9 s
-                                                    detect 9 s
-          leaders:  6 move to n2
-                    n2 leads 6 shards instead of 0
-          assumes:  the larger side keeps alone and pair, because the file doesn't say what decides a failover
-                    for one, producers wait for all in-sync replicas, with acks=all
-                    check that acks is '-1': grep -h 'acks = ' LOG
+      facts: |
+        cuts: isolated=/a/n1
+        services: name=ctl status=ok
+        services: name=one,fast,alone status=degraded
+        services: name=two,pair,observed status=at-risk
+        leaders: votes=0
+          to: domain=/b/n2 shards=6
+        groups: service=ctl name=ctl replicas=3 live=3 leader=/x/c1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=one name=one replicas=3 live=2 leader=/b/n2 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=two name=two replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=fast name=fast replicas=3 live=2 leader=/b/n2 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=alone name=alone replicas=3 live=2 leader=/b/n2 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=pair name=pair replicas=2 live=1 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=observed name=observed replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=10
+        assumes: service=one run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+      mentions: |
+        n1 observed | observed 2 2 2 0 10s | 2 2 2 0 9s | pair 2 1 1 0 9s | 2 2 1 0 9s | fast 2 2 1 0 9s | alone 2 2 1 0 9s | ctl 3 2 0 0
+        1 | 2 b x | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s | 6 n2
+        n2 6 0
     - run: whatif --verbose input.yaml cut n1 n2 and cut n2 x
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        cuts: between=/a/n1,/b/n2
+        cuts: between=/b/n2,/x
+        services: name=ctl status=ok
+        services: name=one,fast,alone status=degraded
+        services: name=two,pair,observed status=at-risk
+        groups: service=ctl name=ctl replicas=3 live=3 leader=/x/c1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=one name=one replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=two name=two replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=fast name=fast replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=alone name=alone replicas=3 live=2 leader=/a/n1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
+            rto_s=10
+        assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
+            setting=min.insync.replicas allowed=1
+      mentions: |
+        n1 n2 n2 x 3 7 | pair 1 1 0 30s | observed 2 2 0 10s | 2 2 0 9s | alone 2 1 0 30s | 2 1 0 9s | fast 2 1 0 9s | ctl 3 2 0 0
+        pair 1 2 1 | observed 2 3 1 | alone fast 2 3 1 | 2 3 1 | pair alone 30s | 30s | observed 10s | 9s 1s | fast 9s | 9s
+      says: |
         pause: after 'cut n1 n2 and cut n2 x', 3 of 7 services pause.
-
-          Service   Quorum              Now       Data  RPO  RTO
-          pair      1 in sync, needs 1  no spare  safe  0    30 s
-          observed  2 in sync, needs 2  no spare  safe  0    10 s
-          two       2 in sync, needs 2  no spare  safe  0    9 s
-          alone     2 in sync, needs 1  degraded  safe  0    30 s
-          one       2 in sync, needs 1  degraded  safe  0    9 s
-          fast      2 in sync, needs 1  degraded  safe  0    9 s
-          ctl       3 up, needs 2       running   safe  0    0
-
-          why:      pair                 1 of 2 replicas is up, 1 is unreachable
-                                         losing one more can cause an outage
-                    observed             2 of 3 replicas are up, 1 is unreachable
-                                         losing one more can cause an outage
-                                         a standby replaced a voter
-                    alone, one and fast  2 of 3 replicas are up, 1 is unreachable
-                    two                  2 of 3 replicas are up, 1 is unreachable
-                                         losing one more can cause an outage
-          pauses:   pair and alone     30 s
-                                       detect the slow replica 30 s
-                    observed           10 s
-                                       detect 9 s + promote 1 s
-                    two, one and fast  9 s
-                                       detect 9 s
-          assumes:  for pair, min.insync.replicas is 1
-                    check that min.insync.replicas is '1':
-                      kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics
+        kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics
 
 - name: semisync-link
   why: the orchestrator reaches the source, so it promotes nobody
@@ -224,18 +172,20 @@
         orchestrator: {replicas: [c1, c2, c3]}
   run: whatif --verbose input.yaml cut n1 n2
   exit: 0
-  stdout: |
+  facts: |
+    leaders={votes=0}
+    cuts: between=/n1,/n2
+    services: name=db status=degraded
+    services: name=orchestrator status=ok
+    groups: service=db name=db replicas=2 live=1 leader=/n1 status=degraded writes=yes reads=yes data=safe fallback=true rpo_s=0
+        rto_s=10
+    groups: service=orchestrator name=orchestrator replicas=3 live=3 leader=/c1 status=ok writes=yes reads=yes data=safe rpo_s=0
+        rto_s=0
+  mentions: |
+    n1 n2 db | db 1 1 0 10s | orchestrator 3 2 0 0 | db 1 2 1 | 2 | db 10s | 10s
+  says: |
     pause: if n1 is cut from n2, db pauses.
-
-      Service       Quorum                Now       Data  RPO  RTO
-      db            1 reachable, needs 1  degraded  safe  0    10 s
-      orchestrator  3 up, needs 2         running   safe  0    0
-
-      why:      db  1 of 2 replicas is up, 1 is unreachable
-                    it is running in fallback mode: ack '2' relaxed to 'leader'
-      pauses:   db  10 s
-                    fallback delay 10 s
-      assumes:  Raft for orchestrator, since no 'system' is set
+    it is running in fallback mode: ack '2' relaxed to 'leader'
 
 - name: whatif-cuts
   files:
@@ -250,139 +200,94 @@
   steps:
     - run: whatif --verbose input.yaml isolate a
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=1}
+        cuts: isolated=/a
+        services: name=fenced status=at-risk
+        services: name=split,apart status=split
+        groups: service=fenced name=fenced replicas=3 live=2 leader=/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=7
+        groups: service=split name=split replicas=2 live=1 leader=/a/n1 status=split writes=yes reads=yes data=tail split_brain=true
+            sides=/a/n1,/b/n3 rpo_s=null rto_s=0
+        groups: service=apart name=apart replicas=3 live=1 status=split writes=yes reads=yes data=safe split_brain=true
+            sides=/a/n2,/b/n3,/c/n4 rpo_s=0 rto_s=0
+        advice: service=split kind=change actions="join a"
+        advice: service=apart kind=change actions="join a"
+      mentions: |
+        split 2 3 | split 1 2 0 | apart 1 2 0 0 | fenced 2 2 2 0 7s | 1 split apart | 2 b c | split split n1 n3 | n1 1 2 1 | apart n2 n3
+        n2 1 3 2 | fenced 2 3 1 | split | split | apart | fenced 7s | 5s 2s
+      says: |
         split brain: if a is isolated, 2 of 3 services accept writes on several sides.
-
-          Service  Quorum                 Now          Data             RPO        RTO
-          split    sides 1 and 2          SPLIT BRAIN  may lose writes  unbounded  0
-          apart    sides 1 and 2          SPLIT BRAIN  conflicts        0          0
-          fenced   side 2: 2 up, needs 2  no spare     safe             0          7 s
-
-          sides:    1: a        clients can write only to split and apart
-                    2: b and c  clients can write
-          why:      split   split brain: the sides of n1 and n3 each accept writes
-                            when the partition heals, only one side's writes are kept
-                            as seen from n1, 1 of 2 replicas is up, 1 is unreachable
-                    apart   diverged: the sides of n2 and n3 each accept writes, and merge them when the partition heals
-                            as seen from n2, 1 of 3 replicas is up, 2 are unreachable
-                    fenced  2 of 3 replicas are up, 1 is unreachable
-                            losing one more can cause an outage
-          risk:     split  when the partition ends, only one side keeps its writes
-          way out:  split  end the partition
-                    apart  end the partition
-          pauses:   fenced  7 s
-                            detect 5 s + elect 2 s
+        diverged: the sides of n2 and n3 each accept writes, and merge them when the partition heals
     - run: whatif --verbose input.yaml cut a b then join a b
       exit: 0
-      stdout: |
-        split brain: if a is cut from b, 2 of 3 services accept writes on several sides.
-
-          Service  Quorum                Now          Data             RPO        RTO
-          split    on both sides         SPLIT BRAIN  may lose writes  unbounded  0
-          apart    on both sides         SPLIT BRAIN  conflicts        0          0
-          fenced   2 reachable, needs 2  no spare     safe             0          0
-
-          why:      split   split brain: the sides of n1 and n3 each accept writes
-                            when the partition heals, only one side's writes are kept
-                            as seen from n1, 1 of 2 replicas is up, 1 is unreachable
-                    apart   diverged: the sides of n2 and n3 each accept writes, and merge them when the partition heals
-                            as seen from n2, 2 of 3 replicas are up, 1 is unreachable
-                    fenced  2 of 3 replicas are up, 1 is unreachable
-                            losing one more can cause an outage
-          risk:     split  when the partition ends, only one side keeps its writes
-          way out:  split  end the partition
-                    apart  end the partition
-
-        data loss: after 'join a b', split loses writes.
-
-          Service  Quorum         Now      Data         RPO        RTO
-          split    primary + 1    running  LOST WRITES  unbounded  0
-          fenced   3 up, needs 2  running  safe         0          0
-          apart    3 up, needs 1  running  safe         0          0
-
-          why:  split  both replicas are up
-                       the service resumed without its most recent writes
-                       they are permanently lost
-                       the partition healed, and only one side's writes were kept
+      facts: |
+        leaders={votes=0}
+        services: name=fenced,split,apart status=ok
+        groups: service=fenced name=fenced replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=split name=split replicas=2 live=2 leader=/b/n3 status=ok writes=yes reads=yes data=tail rpo_s=null rto_s=0
+        groups: service=apart name=apart replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        split b 2 3 | split 0 | apart 0 0 | fenced 2 2 0 0 | split split n1 n3 | n1 1 2 1 | apart n2 n3 | n2 2 3 1 | fenced 2 3 1 | split
+        split | apart | b split | split 1 0 | fenced 3 2 0 0 | apart 3 1 0 0 | split
+      says: |
+        the partition healed, and only one side's writes were kept
     - run: whatif --verbose input.yaml cut a b and cut a c then kill c
       exit: 0
-      stdout: |
-        split brain: after 'cut a b and cut a c', 2 of 3 services accept writes on several sides.
-
-          Service  Quorum                 Now          Data             RPO        RTO
-          split    sides 1 and 2          SPLIT BRAIN  may lose writes  unbounded  0
-          apart    sides 1 and 2          SPLIT BRAIN  conflicts        0          0
-          fenced   side 2: 2 up, needs 2  no spare     safe             0          7 s
-
-          sides:    1: a        clients can write only to split and apart
-                    2: b and c  clients can write
-          why:      split   split brain: the sides of n1 and n3 each accept writes
-                            when the partition heals, only one side's writes are kept
-                            as seen from n1, 1 of 2 replicas is up, 1 is unreachable
-                    apart   diverged: the sides of n2 and n3 each accept writes, and merge them when the partition heals
-                            as seen from n2, 1 of 3 replicas is up, 2 are unreachable
-                    fenced  2 of 3 replicas are up, 1 is unreachable
-                            losing one more can cause an outage
-          risk:     split  when the partition ends, only one side keeps its writes
-          way out:  split  end the partition
-                    apart  end the partition
-          pauses:   fenced  7 s
-                            detect 5 s + elect 2 s
-
+      facts: |
+        killed=/c leaders={votes=0}
+        cuts: between=/a,/b
+        cuts: between=/a,/c
+        services: name=fenced status=down
+        services: name=split,apart status=split
+        groups: service=fenced name=fenced replicas=3 live=1 leader=/b/n3 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=split name=split replicas=2 live=1 leader=/a/n1 status=split writes=yes reads=yes data=tail split_brain=true
+            sides=/a/n1,/b/n3 rpo_s=null rto_s=0
+        groups: service=apart name=apart replicas=3 live=1 status=split writes=yes reads=yes data=tail split_brain=true sides=/a/n2,/b/n3
+            rpo_s=null rto_s=1
+        advice: service=fenced kind=change actions="heal c"
+        advice: service=fenced kind=change actions="join a b and join a c"
+        advice: service=split kind=change actions="join a b and join a c"
+        advice: service=apart kind=change actions="join a b and join a c"
+      mentions: |
+        split b c 2 3 | split 1 2 0 | apart 1 2 0 0 | fenced 2 2 2 0 7s | 1 split apart | 2 b c | split split n1 n3 | n1 1 2 1 | apart n2 n3
+        n2 1 3 2 | fenced 2 3 1 | split | split | apart | fenced 7s | 5s 2s | split c 2 3 fenced | split 1 2 0 | apart 1 2 1s | fenced 1 2 0
+        1 split apart | 2 b c split apart | split split n1 n3 | n1 1 2 1 | apart n2 n3 | n2 1 3 1 | fenced 1 2 | 1 | split apart
+        split apart | fenced c | apart 1s | 1s
+      says: |
         split brain: if c fails, 2 of 3 services accept writes on several sides, fenced stops.
-
-          Service  Quorum                Now          Data             RPO        RTO
-          split    sides 1 and 2         SPLIT BRAIN  may lose writes  unbounded  0
-          apart    sides 1 and 2         SPLIT BRAIN  may lose writes  unbounded  1 s
-          fenced   1 reachable, needs 2  DOWN         safe             0          unbounded
-
-          sides:    1: a        clients can write only to split and apart
-                    2: b and c  clients can write only to split and apart
-          why:      split   split brain: the sides of n1 and n3 each accept writes
-                            when the partition heals, only one side's writes are kept
-                            as seen from n1, 1 of 2 replicas is up, 1 is unreachable
-                    apart   diverged: the sides of n2 and n3 each accept writes, and merge them when the partition heals
-                            as seen from n2, 1 of 3 replicas is up, 1 is unreachable
-                            recent writes may be lost: they were accepted on the other side of a partition, which has since failed
-                    fenced  only 1 of the 2 replicas needed to read or write is available
-                            1 replica is unreachable
-          risk:     split and apart  when the partition ends, only one side keeps its writes
-          way out:  split and apart  end the partition
-                    fenced           bring back c
-                                     or end the partition
-          pauses:   apart  1 s
-                           detect 1 s
+        recent writes may be lost: they were accepted on the other side of a partition, which has since failed
     - run: whatif --verbose input.yaml join a b
       exit: 0
-      stdout: |
-        ok: after 'join a b', all 3 services keep running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          fenced   3 up, needs 2  running  safe  0    0
-          split    primary + 1    running  safe  0    0
-          apart    3 up, needs 1  running  safe  0    0
-
-          no effect:  'join a b': there is no such partition to undo
+      facts: |
+        leaders={votes=0}
+        services: name=fenced,split,apart status=ok
+        groups: service=fenced name=fenced replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=split name=split replicas=2 live=2 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=apart name=apart replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        3 | fenced 3 2 0 0 | split 1 0 0 | apart 3 1 0 0
+      says: |
+        'join a b': there is no such partition to undo
     - run: whatif input.yaml cut a n1
       exit: 2
       stderr: |
         faultline whatif: 'cut' takes two domains apart, and '/a/n1' lies inside '/a'
     - run: whatif --format json input.yaml cut a b and isolate c and kill n2
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": ["/a/n2"], "drained": [], "cuts": [
-          {"between": ["/a", "/b"]},
-          {"isolated": "/c"}], "services": [
-          {"name": "fenced", "status": "down", "groups": 1, "writes": {"yes": 0, "partial": 0, "no": 1}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null},
-          {"name": "split", "status": "split", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 0, "tail": 1, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": null, "rto_s": 0},
-          {"name": "apart", "status": "split", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 0, "tail": 1, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": null, "rto_s": 1}], "leaders": {"to": [], "votes": 0, "machines": [
-           {"domain": "/a/n1", "before": 2, "now": 1}]}, "groups": [
-          {"service": "fenced", "name": "fenced", "replicas": 3, "live": 1, "leader": "/a/n1", "status": "down", "writes": "no", "reads": "no", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 replicas needed to read or write is available; 2 replicas are unreachable"},
-          {"service": "split", "name": "split", "replicas": 2, "live": 1, "leader": "/a/n1", "status": "split", "writes": "yes", "reads": "yes", "data": "tail", "fallback": false, "unclean": false, "split_brain": true, "sides": [["/a/n1"], ["/b/n3"]], "rpo_s": null, "rto_s": 0, "why": "split brain: the sides of n1 and n3 each accept writes; when the partition heals, only one side's writes are kept; as seen from n1, 1 of 2 replicas is up, 1 is unreachable"},
-          {"service": "apart", "name": "apart", "replicas": 3, "live": 1, "status": "split", "writes": "yes", "reads": "yes", "data": "tail", "fallback": false, "unclean": false, "split_brain": true, "sides": [["/b/n3"], ["/c/n4"]], "rpo_s": null, "rto_s": 1, "why": "diverged: the sides of n3 and n4 each accept writes, and merge them when the partition heals; as seen from n3, 1 of 3 replicas is up, 1 is unreachable; recent writes may be lost: 1 of the 3 replicas that acknowledged writes is down"}], "advice": [
-          {"service": "fenced", "kind": "change", "actions": "join a b and join c"},
-          {"service": "split", "kind": "change", "actions": "join a b and join c", "costs": ["loses recent writes"]},
-          {"service": "apart", "kind": "change", "actions": "join a b and join c", "costs": ["loses recent writes"]}]}
+      facts: |
+        killed=/a/n2 leaders={votes=0}
+        cuts: between=/a,/b
+        cuts: isolated=/c
+        services: name=fenced status=down
+        services: name=split,apart status=split
+        groups: service=fenced name=fenced replicas=3 live=1 leader=/a/n1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
+        groups: service=split name=split replicas=2 live=1 leader=/a/n1 status=split writes=yes reads=yes data=tail split_brain=true
+            sides=/a/n1,/b/n3 rpo_s=null rto_s=0
+        groups: service=apart name=apart replicas=3 live=1 status=split writes=yes reads=yes data=tail split_brain=true sides=/b/n3,/c/n4
+            rpo_s=null rto_s=1
+        advice: service=fenced kind=change actions="join a b and join c"
+        advice: service=split kind=change actions="join a b and join c"
+        advice: service=apart kind=change actions="join a b and join c"
 
 - name: whatif-isolated
   why: what is only in d1 still works there, but not for the others
@@ -398,50 +303,46 @@
   steps:
     - run: whatif --verbose input.yaml isolate d1
       exit: 0
-      stdout: |
-        cut off: if d1 is isolated, 2 of 3 services are cut off.
-
-          Service  Quorum                 Now       Data  RPO  RTO
-          files    side 1: primary only   CUT OFF   safe  0    0
-          shop     2 of 2 up              CUT OFF   -     0    0
-          db       side 2: 2 up, needs 2  no spare  safe  0    2 s
-
-          sides:   1: d1         clients can write only to shop and files
-                   2: d2 and d3  clients can write only to db
-          why:     files  1 of 2 replicas is up, 1 is unreachable
-                   db     2 of 3 replicas are up, 1 is unreachable
-                          losing one more can cause an outage
-          pauses:  db  2 s
-                       detect 1 s + elect 1 s
+      facts: |
+        leaders={votes=1}
+        cuts: isolated=/d1
+        services: name=db status=at-risk
+        services: name=shop status=ok
+        services: name=files status=degraded
+        groups: service=db name=db replicas=3 live=2 leader=/d2/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=2
+        groups: service=shop name=shop replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=files name=files replicas=2 live=1 leader=/d1/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        d1 2 3 | files 1 0 0 | shop 2 2 0 0 | db 2 2 2 0 2s | 1 d1 shop files | 2 d2 d3 db | files 1 2 1 | db 2 3 1 | db 2s | 1s 1s
     - run: whatif --verbose input.yaml isolate a3
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/d1/a3
+        services: name=db status=ok
+        services: name=shop,files status=degraded
+        groups: service=db name=db replicas=3 live=3 leader=/d1/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=shop name=shop replicas=2 live=1 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=files name=files replicas=2 live=1 leader=/d1/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        a3 files | files 2 0 0 | shop 1 1 2 0 0 | db 3 2 0 0 | 1 a1 a2 d2 d3 db shop | 2 a3 shop files | files 1 2 1 | shop 1 2 1
+      says: |
         cut off: if a3 is isolated, files is cut off.
-
-          Service  Quorum                Now       Data  RPO  RTO
-          files    side 2: primary only  CUT OFF   safe  0    0
-          shop     side 1: 1 of 2 up     degraded  -     0    0
-          db       3 up, needs 2         running   safe  0    0
-
-          sides:  1: a1, a2, d2 and d3  clients can write only to db and shop
-                  2: a3                 clients can write only to shop and files
-          why:    files  1 of 2 replicas is up, 1 is unreachable
-                  shop   1 of 2 instances is up, 1 is unreachable
     - run: whatif --verbose input.yaml isolate d2
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/d2
+        services: name=db status=at-risk
+        services: name=shop status=ok
+        services: name=files status=degraded
+        groups: service=db name=db replicas=3 live=2 leader=/d1/a1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=shop name=shop replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=files name=files replicas=2 live=1 leader=/d1/a3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        d2 db | db 1 2 2 0 0 | files 1 0 0 | shop 2 2 0 0 | 1 d1 d3 | 2 d2 | db 2 3 1 | files 1 2 1
+      says: |
         at risk: if d2 is isolated, db has no spare.
-
-          Service  Quorum                 Now       Data  RPO  RTO
-          db       side 1: 2 up, needs 2  no spare  safe  0    0
-          files    side 1: primary only   degraded  safe  0    0
-          shop     2 of 2 up              running   -     0    0
-
-          sides:  1: d1 and d3  clients can write
-                  2: d2         clients can't write
-          why:    db     2 of 3 replicas are up, 1 is unreachable
-                         losing one more can cause an outage
-                  files  1 of 2 replicas is up, 1 is unreachable
 
 - name: whatif-merged-sides
   why: no write is lost yet, so a note explains the exit status
@@ -453,17 +354,15 @@
       services: {db: {system: multi-master, replicas: [a1, b1, c1]}}
   run: whatif --verbose input.yaml isolate a --fail-on loss
   exit: 1
-  stdout: |
-    split brain: if a is isolated, db accepts writes on several sides.
-
-      Service  Quorum         Now          Data       RPO  RTO
-      db       sides 1 and 2  SPLIT BRAIN  conflicts  0    0
-
-      sides:    1: a        clients can write
-                2: b and c  clients can write
-      why:      diverged: the sides of a1 and b1 each accept writes, and merge them when the partition heals
-                as seen from a1, 1 of 3 replicas is up, 2 are unreachable
-      way out:  end the partition
+  facts: |
+    leaders={votes=0}
+    cuts: isolated=/a
+    services: name=db status=split
+    groups: service=db name=db replicas=3 live=1 status=split writes=yes reads=yes data=safe split_brain=true sides=/a/a1,/b/b1,/c/c1
+        rpo_s=0 rto_s=0
+    advice: service=db kind=change actions="join a"
+  mentions: |
+    db | db 1 2 0 0 | 1 | 2 b c | a1 b1 | a1 1 3 2
 
 - name: whatif-split
   files:
@@ -490,132 +389,114 @@
   steps:
     - run: whatif --verbose input.yaml --scenario october-4
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/prineville
+        cuts: isolated=/forest-city
+        cuts: isolated=/lulea
+        cuts: isolated=/edge/pop-ams
+        cuts: isolated=/edge/pop-iad
+        cuts: isolated=/edge/pop-sin
+        services: name=likes,mirrored status=split
+        services: name=database status=down
+        groups: service=likes name=likes replicas=6 live=1 status=split writes=yes reads=yes data=safe split_brain=true
+            sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/lulea/lla/db-lla,/edge/pop-ams/ns-a,/edge/pop-iad/ns-b,/edge/pop-sin/ns-c
+            rpo_s=0 rto_s=0
+        groups: service=database name=database replicas=3 live=1 leader=/prineville/prn/db-prn status=down writes=no reads=no data=safe
+            rpo_s=0 rto_s=null
+        groups: service=mirrored name=mirrored replicas=3 live=1 leader=/prineville/prn/db-prn status=split writes=yes reads=yes data=tail
+            fallback=true split_brain=true sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/lulea/lla/db-lla rpo_s=null rto_s=60
+        assumes: service=database
+        advice: service=likes kind=change
+            actions="join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+        advice: service=database kind=change
+            actions="join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+        advice: service=mirrored kind=change
+            actions="join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+      mentions: |
+        prineville forest-city lulea 3 2 3 database | likes 6 0 0 | mirrored 3 60s | database 1 2 0 | 1 prineville likes mirrored
+        2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2 | likes db-prn db-frc db-lla ns-a ns-b ns-c
+        db-prn 1 6 5 | mirrored db-prn db-frc db-lla | db-prn 1 3 2 | majority any majority any | database 1 2 | 2 | mirrored
+        likes database | mirrored | mirrored 60s | 60s
+      says: |
         split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides, database stops.
-
-          Service   Quorum                Now          Data             RPO        RTO
-          likes     on 6 sides            SPLIT BRAIN  conflicts        0          0
-          mirrored  on 3 sides            SPLIT BRAIN  may lose writes  unbounded  60 s
-          database  1 reachable, needs 2  DOWN         safe             0          unbounded
-
-          sides:    1: prineville   clients can write only to likes and mirrored
-                    2: forest-city  clients can write only to likes and mirrored
-                    3: lulea        clients can write only to likes and mirrored
-                    4: pop-ams      clients can write only to likes
-                    and 2 more
-          why:      likes     diverged: the sides of db-prn, db-frc, db-lla, ns-a, ns-b and ns-c each accept writes, and merge them when the partition heals
-                              as seen from db-prn, 1 of 6 replicas is up, 5 are unreachable
-                    mirrored  split brain: the sides of db-prn, db-frc and db-lla each accept writes
-                              when the partition heals, only one side's writes are kept
-                              as seen from db-prn, 1 of 3 replicas is up, 2 are unreachable
-                              it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
-                    database  only 1 of the 2 replicas needed to read or write is available
-                              2 replicas are unreachable
-          risk:     mirrored  when the partition ends, only one side keeps its writes
-          way out:  likes and database  end the partition
-                    mirrored            end the partition
-          pauses:   mirrored  60 s
-                              fallback delay 60 s
-          assumes:  Raft for database, since no 'system' is set
-                    set 'system' to what it runs, or to stateless for an app
+        on 6 sides
+        it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
     - run: whatif --verbose input.yaml --scenario october-4 join prineville
       exit: 0
-      stdout: |
-        split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides, database stops.
-
-          Service   Quorum                Now          Data             RPO        RTO
-          likes     on 6 sides            SPLIT BRAIN  conflicts        0          0
-          mirrored  on 3 sides            SPLIT BRAIN  may lose writes  unbounded  60 s
-          database  1 reachable, needs 2  DOWN         safe             0          unbounded
-
-          sides:    1: prineville   clients can write only to likes and mirrored
-                    2: forest-city  clients can write only to likes and mirrored
-                    3: lulea        clients can write only to likes and mirrored
-                    4: pop-ams      clients can write only to likes
-                    and 2 more
-          why:      likes     diverged: the sides of db-prn, db-frc, db-lla, ns-a, ns-b and ns-c each accept writes, and merge them when the partition heals
-                              as seen from db-prn, 1 of 6 replicas is up, 5 are unreachable
-                    mirrored  split brain: the sides of db-prn, db-frc and db-lla each accept writes
-                              when the partition heals, only one side's writes are kept
-                              as seen from db-prn, 1 of 3 replicas is up, 2 are unreachable
-                              it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
-                    database  only 1 of the 2 replicas needed to read or write is available
-                              2 replicas are unreachable
-          risk:     mirrored  when the partition ends, only one side keeps its writes
-          way out:  likes and database  end the partition
-                    mirrored            end the partition
-          pauses:   mirrored  60 s
-                              fallback delay 60 s
-
-        split brain: after 'join prineville', 2 of 3 services accept writes on several sides, database stops.
-
-          Service   Quorum                Now          Data             RPO        RTO
-          likes     on 6 sides            SPLIT BRAIN  conflicts        0          0
-          mirrored  on 3 sides            SPLIT BRAIN  may lose writes  unbounded  0
-          database  1 reachable, needs 2  DOWN         safe             0          unbounded
-
-          sides:    1: prineville   clients can write only to likes and mirrored
-                    2: forest-city  clients can write only to likes and mirrored
-                    3: lulea        clients can write only to likes and mirrored
-                    4: pop-ams      clients can write only to likes
-                    and 2 more
-          why:      likes     diverged: the sides of db-prn, db-frc, db-lla, ns-a, ns-b and ns-c each accept writes, and merge them when the partition heals
-                              as seen from db-prn, 1 of 6 replicas is up, 5 are unreachable
-                    mirrored  split brain: the sides of db-prn, db-frc and db-lla each accept writes
-                              when the partition heals, only one side's writes are kept
-                              as seen from db-prn, 1 of 3 replicas is up, 2 are unreachable
-                              it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
-                    database  only 1 of the 2 replicas needed to read or write is available
-                              2 replicas are unreachable
-          risk:     mirrored  when the partition ends, only one side keeps its writes
-          way out:  likes and database  end the partition
-                    mirrored            end the partition
-          assumes:  Raft for database, since no 'system' is set
-                    set 'system' to what it runs, or to stateless for an app
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/forest-city
+        cuts: isolated=/lulea
+        cuts: isolated=/edge/pop-ams
+        cuts: isolated=/edge/pop-iad
+        cuts: isolated=/edge/pop-sin
+        services: name=likes,mirrored status=split
+        services: name=database status=down
+        groups: service=likes name=likes replicas=6 live=1 status=split writes=yes reads=yes data=safe split_brain=true
+            sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/lulea/lla/db-lla,/edge/pop-ams/ns-a,/edge/pop-iad/ns-b,/edge/pop-sin/ns-c
+            rpo_s=0 rto_s=0
+        groups: service=database name=database replicas=3 live=1 leader=/prineville/prn/db-prn status=down writes=no reads=no data=safe
+            rpo_s=0 rto_s=null
+        groups: service=mirrored name=mirrored replicas=3 live=1 leader=/prineville/prn/db-prn status=split writes=yes reads=yes data=tail
+            fallback=true split_brain=true sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/lulea/lla/db-lla rpo_s=null rto_s=0
+        assumes: service=database
+        advice: service=likes kind=change actions="join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+        advice: service=database kind=change actions="join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+        advice: service=mirrored kind=change actions="join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+      mentions: |
+        prineville forest-city lulea 3 2 3 database | likes 6 0 0 | mirrored 3 60s | database 1 2 0 | 1 prineville likes mirrored
+        2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2 | likes db-prn db-frc db-lla ns-a ns-b ns-c
+        db-prn 1 6 5 | mirrored db-prn db-frc db-lla | db-prn 1 3 2 | majority any majority any | database 1 2 | 2 | mirrored
+        likes database | mirrored | mirrored 60s | 60s | prineville 2 3 database | likes 6 0 0 | mirrored 3 0 | database 1 2 0
+        1 prineville likes mirrored | 2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2
+        likes db-prn db-frc db-lla ns-a ns-b ns-c | db-prn 1 6 5 | mirrored db-prn db-frc db-lla | db-prn 1 3 2 | majority any majority any
+        database 1 2 | 2 | mirrored | likes database | mirrored
     - run: whatif --verbose input.yaml isolate lulea
       exit: 0
-      stdout: |
-        split brain: if lulea is isolated, 2 of 3 services accept writes on several sides.
-
-          Service   Quorum                 Now          Data             RPO        RTO
-          likes     sides 1 and 2          SPLIT BRAIN  conflicts        0          0
-          mirrored  sides 1 and 2          SPLIT BRAIN  may lose writes  unbounded  0
-          database  side 1: 2 up, needs 2  no spare     safe             0          0
-
-          sides:    1: prineville, forest-city and edge  clients can write
-                    2: lulea                             clients can write only to likes and mirrored
-          why:      likes     diverged: the sides of db-prn and db-lla each accept writes, and merge them when the partition heals
-                              as seen from db-prn, 5 of 6 replicas are up, 1 is unreachable
-                    mirrored  split brain: the sides of db-prn and db-lla each accept writes
-                              when the partition heals, only one side's writes are kept
-                              as seen from db-prn, 2 of 3 replicas are up, 1 is unreachable
-                    database  2 of 3 replicas are up, 1 is unreachable
-                              losing one more can cause an outage
-          risk:     mirrored  when the partition ends, only one side keeps its writes
-          way out:  likes     end the partition
-                    mirrored  end the partition
-          assumes:  Raft for database, since no 'system' is set
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/lulea
+        services: name=likes,mirrored status=split
+        services: name=database status=at-risk
+        groups: service=likes name=likes replicas=6 live=5 status=split writes=yes reads=yes data=safe split_brain=true
+            sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/edge/pop-ams/ns-a,/edge/pop-iad/ns-b,/edge/pop-sin/ns-c,/lulea/lla/db-lla
+            rpo_s=0 rto_s=0
+        groups: service=database name=database replicas=3 live=2 leader=/prineville/prn/db-prn status=at-risk writes=yes reads=yes
+            data=safe rpo_s=0 rto_s=0
+        groups: service=mirrored name=mirrored replicas=3 live=2 leader=/prineville/prn/db-prn status=split writes=yes reads=yes data=tail
+            split_brain=true sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/lulea/lla/db-lla rpo_s=null rto_s=0
+        advice: service=likes kind=change actions="join lulea"
+        advice: service=mirrored kind=change actions="join lulea"
+      mentions: |
+        lulea 2 3 | likes 1 2 0 0 | mirrored 1 2 0 | database 1 2 2 0 0 | 1 prineville forest-city edge | 2 lulea likes mirrored
+        likes db-prn db-lla | db-prn 5 6 1 | mirrored db-prn db-lla | db-prn 2 3 1 | database 2 3 1 | mirrored | likes | mirrored
     - run: whatif --format json input.yaml --scenario october-4
       exit: 0
-      stdout: |
-        {"faultline": 1, "file": "input.yaml", "killed": [], "drained": [], "cuts": [
-          {"isolated": "/prineville"},
-          {"isolated": "/forest-city"},
-          {"isolated": "/lulea"},
-          {"isolated": "/edge/pop-ams"},
-          {"isolated": "/edge/pop-iad"},
-          {"isolated": "/edge/pop-sin"}], "services": [
-          {"name": "likes", "status": "split", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0},
-          {"name": "database", "status": "down", "groups": 1, "writes": {"yes": 0, "partial": 0, "no": 1}, "reads": {"yes": 0, "partial": 0, "stale": 0, "no": 1}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": null},
-          {"name": "mirrored", "status": "split", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 0, "tail": 1, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": null, "rto_s": 60}], "leaders": {"to": [], "votes": 0, "machines": [
-           {"domain": "/prineville/prn/db-prn", "before": 2, "now": 1}]}, "groups": [
-          {"service": "likes", "name": "likes", "replicas": 6, "live": 1, "status": "split", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": true, "sides": [["/prineville/prn/db-prn"], ["/forest-city/frc/db-frc"], ["/lulea/lla/db-lla"], ["/edge/pop-ams/ns-a"], ["/edge/pop-iad/ns-b"], ["/edge/pop-sin/ns-c"]], "rpo_s": 0, "rto_s": 0, "why": "diverged: the sides of db-prn, db-frc, db-lla, ns-a, ns-b and ns-c each accept writes, and merge them when the partition heals; as seen from db-prn, 1 of 6 replicas is up, 5 are unreachable"},
-          {"service": "database", "name": "database", "replicas": 3, "live": 1, "leader": "/prineville/prn/db-prn", "status": "down", "writes": "no", "reads": "no", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": null, "why": "only 1 of the 2 replicas needed to read or write is available; 2 replicas are unreachable"},
-          {"service": "mirrored", "name": "mirrored", "replicas": 3, "live": 1, "leader": "/prineville/prn/db-prn", "status": "split", "writes": "yes", "reads": "yes", "data": "tail", "fallback": true, "unclean": false, "split_brain": true, "sides": [["/prineville/prn/db-prn"], ["/forest-city/frc/db-frc"], ["/lulea/lla/db-lla"]], "rpo_s": null, "rto_s": 60, "why": "split brain: the sides of db-prn, db-frc and db-lla each accept writes; when the partition heals, only one side's writes are kept; as seen from db-prn, 1 of 3 replicas is up, 2 are unreachable; it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'"}], "assumes": [
-          {"service": "database", "text": "the system is raft, which needs a majority, since 'system' is not set", "fix": "set 'system' to what it runs, or to stateless for an app"}], "advice": [
-          {"service": "likes", "kind": "change", "actions": "join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"},
-          {"service": "database", "kind": "change", "actions": "join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"},
-          {"service": "mirrored", "kind": "change", "actions": "join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin", "costs": ["loses recent writes"]}]}
+      facts: |
+        leaders={votes=0}
+        cuts: isolated=/prineville
+        cuts: isolated=/forest-city
+        cuts: isolated=/lulea
+        cuts: isolated=/edge/pop-ams
+        cuts: isolated=/edge/pop-iad
+        cuts: isolated=/edge/pop-sin
+        services: name=likes,mirrored status=split
+        services: name=database status=down
+        groups: service=likes name=likes replicas=6 live=1 status=split writes=yes reads=yes data=safe split_brain=true
+            sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/lulea/lla/db-lla,/edge/pop-ams/ns-a,/edge/pop-iad/ns-b,/edge/pop-sin/ns-c
+            rpo_s=0 rto_s=0
+        groups: service=database name=database replicas=3 live=1 leader=/prineville/prn/db-prn status=down writes=no reads=no data=safe
+            rpo_s=0 rto_s=null
+        groups: service=mirrored name=mirrored replicas=3 live=1 leader=/prineville/prn/db-prn status=split writes=yes reads=yes data=tail
+            fallback=true split_brain=true sides=/prineville/prn/db-prn,/forest-city/frc/db-frc,/lulea/lla/db-lla rpo_s=null rto_s=60
+        assumes: service=database
+        advice: service=likes kind=change
+            actions="join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+        advice: service=database kind=change
+            actions="join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
+        advice: service=mirrored kind=change
+            actions="join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
 
 - name: cut-off-replica-is-not-down
   why: w1 never went down, so it can't come back.

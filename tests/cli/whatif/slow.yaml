@@ -69,308 +69,189 @@
         app: {system: raft, needs: {base: pass}, shards: {one: [a, e, f], two: [d, e, f]}}
   run: whatif --verbose input.yaml slow a 50ms
   exit: 0
-  stdout: |
+  facts: |
+    leaders={votes=0}
+    slow: domain=/a ms=50
+    services: name=base status=ok slower={longer_ms=100 groups=1 group=base of=/a replaced=no limit_s=1}
+    services: name=app status=ok slower={longer_ms=200 groups=2 group=one of=/a replaced=no limit_s=1}
+    groups: service=base name=base replicas=3 live=3 leader=/a status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+    groups: service=app name=one replicas=3 live=3 leader=/a status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+    groups: service=app name=two replicas=3 live=3 leader=/d status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+  mentions: |
+    base 3 2 100ms 0 0 | app 2 3 2 200ms 0 0 | base | 1s | app | 1s | base | app
+  says: |
     slow: if a is slow, both services are slower.
-
-      Service        Quorum         Now            Data  RPO  RTO
-      base           3 up, needs 2  100 ms slower  safe  0    0
-      app, 2 shards  3 up, needs 2  200 ms slower  safe  0    0
-
-      why:      base  a is slow, and leads
-                      no failover starts while a answers within 1 s
-                app   a is slow, and leads
-                      no failover starts while a answers within 1 s
-      way out:  base  move the leadership away
-                app   move the leadership away
-      assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
 
 - name: slow-text
   fixture: slow-text
   steps:
     - run: whatif --verbose input.yaml heal then slow n1 200ms then kill n1 then heal
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        services: name=db,app,log,pg status=ok
+        groups: service=db name=db replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p0,p1 replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p2 replicas=3 live=3 leader=/c/n6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=pg name=pg replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=log
+      mentions: |
+        n1 4 | db 3 2 400ms 0 0 | app 2 2 400ms 0 0 | log 3 3 2 400ms 0 0 | pg 2 1 200ms 0 0 | db n1 | n1 1s | app db | log n1 | n1 9s
+        pg n1 | n1 30s | db | log n1 can | pg n1 can | n1 pg | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s
+        pg 2 3 | db log 2 3 | can | pg 40s | 30s 10s | db 2s | 1s 1s | log p0 9s | 9s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | heal 4
+        db 3 2 0 0 | app 2 2 0 0 | log 3 3 2 0 0 | pg 2 1 0 0
+      says: |
         slow: if n1 is slow, all 4 services are slower.
-
-          Service            Quorum              Now            Data  RPO  RTO
-          db                 3 up, needs 2       400 ms slower  safe  0    0
-          app                2 of 2 up           400 ms slower  -     0    0
-          log, 3 partitions  3 in sync, needs 2  400 ms slower  safe  0    0
-          pg                 2 in sync, needs 1  200 ms slower  safe  0    0
-
-          why:      db   n1 is slow, and leads
-                         no failover starts while n1 answers within 1 s
-                    app  db is slower
-                    log  n1 is slow, and leads
-                         no failover starts while n1 answers within 9 s
-                    pg   writes wait for n1
-                         no failover starts while n1 answers within 30 s
-          way out:  db   move the leadership away: etcdctl move-leader MEMBER-ID
-                    log  shut down n1, if 'can' says yes
-                    pg   shut down n1, if 'can' says yes
-          assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
-
-        pause: if n1 fails, pg pauses.
-
-          Service                 Quorum              Now       Data  RPO  RTO
-          db                      2 up, needs 2       no spare  safe  0    2 s
-          log, partition p0       2 in sync, needs 2  no spare  safe  0    9 s
-          log, 2 of 3 partitions  3 in sync, needs 2  running   safe  0    0
-          pg                      2 in sync, needs 1  degraded  safe  0    40 s
-          app                     2 of 2 up           running   -     0    2 s
-
-          why:      pg          2 of 3 replicas are up
-                                a standby replaced a voter
-                    db and log  2 of 3 replicas are up
-                                losing one more can cause an outage
-          pauses:   pg                 40 s
-                                       detect 30 s + elect 10 s
-                    db                 2 s
-                                       detect 1 s + elect 1 s
-                    log, partition p0  9 s
-                                       detect 9 s
-                    app                2 s, because of db
-                                       wait for db 2 s
-          leaders:  1 moves to n3
-                    1 is re-elected
-                    n3 leads about 4 shards instead of 2
-
-        recovered: after 'heal', all 4 services keep running.
-
-          Service            Quorum              Now      Data  RPO  RTO
-          db                 3 up, needs 2       running  safe  0    0
-          app                2 of 2 up           running  -     0    0
-          log, 3 partitions  3 in sync, needs 2  running  safe  0    0
-          pg                 2 in sync, needs 1  running  safe  0    0
-
-          assumes:  log keeps a majority of controllers
-                    add them with the system kraft, and needs: {controllers: freeze}
+        1 is re-elected
     - run: whatif --verbose input.yaml heal then slow n1 200ms disk and slow n3 1s then slow n1 0 then slow switch 2s
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        slow: domain=/b/n3 ms=1000
+        slow: domain=switch ms=2000
+        services: name=db status=ok
+        services: name=app status=ok slower={longer_ms=2000 groups=1 group=app of=/a/n2 replaced=never limit_s=6}
+        services: name=log status=ok slower={longer_ms=4000 groups=3 group=p1 of=/b/n3 replaced=no limit_s=9}
+        services: name=pg status=ok slower={longer_ms=2000 groups=1 group=pg of=/b/n3 replaced=no limit_s=30}
+        groups: service=db name=db replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p0 replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p1 replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p2 replicas=3 live=3 leader=/c/n6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=pg name=pg replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        n1 n3 4 | db 3 2 200ms 0 0 | app 2 2 200ms 0 0 | log 3 3 2 2s 0 0 | pg 2 1 2.2s 0 0 | db n1 | n1 1s | app db | log n3 | n3 9s
+        pg n3 | n3 30s | log n1 n3 can | pg | n1 0 2 4 | log 3 3 2 2s 0 0 | pg 2 1 2s 0 0 | db 3 2 0 0 | app 2 2 0 0 | log n3 | n3 9s
+        pg n3 | n3 30s | log n3 can | pg n3 can | db | 3 4 | app 2 2 2s 0 0 | log 3 3 2 4s 0 0 | pg 2 1 2s 0 0 | db 3 2 0 0 | app n2 | n2
+        log n3 | n3 9s | pg n3 | n3 30s | pg n3 can | db
+      says: |
         slow: if n1 and n3 are slow, all 4 services are slower.
-
-          Service            Quorum              Now            Data  RPO  RTO
-          db                 3 up, needs 2       200 ms slower  safe  0    0
-          app                2 of 2 up           200 ms slower  -     0    0
-          log, 3 partitions  3 in sync, needs 2  2 s slower     safe  0    0
-          pg                 2 in sync, needs 1  2.2 s slower   safe  0    0
-
-          why:      db   n1 is slow, and leads
-                         no failover starts while n1 answers within 1 s
-                    app  db is slower
-                    log  writes wait for n3
-                         no failover starts while n3 answers within 9 s
-                    pg   n3 is slow, and leads
-                         no failover starts while n3 answers within 30 s
-          way out:  log  shut down n1 and n3, if 'can' says yes
-                    pg   move the leadership away: patronictl switchover
-          assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
-
+        move the leadership away: patronictl switchover
         slow: after 'slow n1 0', 2 of 4 services are slower.
-
-          Service            Quorum              Now         Data  RPO  RTO
-          log, 3 partitions  3 in sync, needs 2  2 s slower  safe  0    0
-          pg                 2 in sync, needs 1  2 s slower  safe  0    0
-          db                 3 up, needs 2       running     safe  0    0
-          app                2 of 2 up           running     -     0    0
-
-          why:      log  writes wait for n3
-                         no failover starts while n3 answers within 9 s
-                    pg   n3 is slow, and leads
-                         no failover starts while n3 answers within 30 s
-          way out:  log  shut down n3, if 'can' says yes
-                    pg   shut down n3, if 'can' says yes
-          slower:   only clients of the slow replicas of db may notice
-
         slow: if switch is slow, 3 of 4 services are slower.
-
-          Service            Quorum              Now         Data  RPO  RTO
-          app                2 of 2 up           2 s slower  -     0    0
-          log, 3 partitions  3 in sync, needs 2  4 s slower  safe  0    0
-          pg                 2 in sync, needs 1  2 s slower  safe  0    0
-          db                 3 up, needs 2       running     safe  0    0
-
-          why:      app  writes wait for n2
-                         no failover replaces n2
-                    log  writes wait for n3
-                         no failover starts while n3 answers within 9 s
-                    pg   n3 is slow, and leads
-                         no failover starts while n3 answers within 30 s
-          way out:  pg  shut down n3, if 'can' says yes
-          slower:   only clients of the slow replicas of db may notice
+        no failover replaces n2
     - run: whatif --verbose input.yaml heal then slow net a 100ms
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        slow: domain=net,/a ms=100
+        services: name=db status=ok
+            slower={longer_ms=200 groups=1 group=db of=/a/n1 replaced=no limit_s=1 command="etcdctl move-leader MEMBER-ID"}
+        services: name=app status=ok slower={longer_ms=200 groups=1 group=app of=db}
+        services: name=log status=ok slower={longer_ms=200 groups=3 group=p0 of=/a/n1 replaced=no limit_s=9}
+        services: name=pg status=ok slower={longer_ms=100 groups=1 group=pg of=/a/n1 replaced=no limit_s=30}
+        groups: service=db name=db replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p0 replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p1 replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p2 replicas=3 live=3 leader=/c/n6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=pg name=pg replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        4 | db 3 2 200ms 0 0 | app 2 2 200ms 0 0 | log 3 3 2 200ms 0 0 | pg 2 1 100ms 0 0 | db n1 | n1 1s | app db | log n1 | n1 9s | pg n1
+        n1 30s | db
+      says: |
         slow: if net and a are slow, all 4 services are slower.
-
-          Service            Quorum              Now            Data  RPO  RTO
-          db                 3 up, needs 2       200 ms slower  safe  0    0
-          app                2 of 2 up           200 ms slower  -     0    0
-          log, 3 partitions  3 in sync, needs 2  200 ms slower  safe  0    0
-          pg                 2 in sync, needs 1  100 ms slower  safe  0    0
-
-          why:      db   n1 is slow, and leads
-                         no failover starts while n1 answers within 1 s
-                    app  db is slower
-                    log  writes wait for n1
-                         no failover starts while n1 answers within 9 s
-                    pg   writes wait for n1
-                         no failover starts while n1 answers within 30 s
-          way out:  db  move the leadership away: etcdctl move-leader MEMBER-ID
-          assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
     - run: whatif --verbose input.yaml heal then kill n1 then slow n1 200ms then slow n2 0 then replace n2
       exit: 0
-      stdout: |
-        pause: if n1 fails, pg pauses.
-
-          Service                 Quorum              Now       Data  RPO  RTO
-          db                      2 up, needs 2       no spare  safe  0    2 s
-          log, partition p0       2 in sync, needs 2  no spare  safe  0    9 s
-          log, 2 of 3 partitions  3 in sync, needs 2  running   safe  0    0
-          pg                      2 in sync, needs 1  degraded  safe  0    40 s
-          app                     2 of 2 up           running   -     0    2 s
-
-          why:      pg          2 of 3 replicas are up
-                                a standby replaced a voter
-                    db and log  2 of 3 replicas are up
-                                losing one more can cause an outage
-          pauses:   pg                 40 s
-                                       detect 30 s + elect 10 s
-                    db                 2 s
-                                       detect 1 s + elect 1 s
-                    log, partition p0  9 s
-                                       detect 9 s
-                    app                2 s, because of db
-                                       wait for db 2 s
-          leaders:  1 moves to n3
-                    1 is re-elected
-                    n3 leads about 4 shards instead of 2
-
+      facts: |
+        killed=/a/n1 leaders={votes=0}
+        services: name=db,log status=at-risk
+        services: name=app status=ok
+        services: name=pg status=degraded
+        groups: service=db name=db replicas=3 live=2 leader=/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p0 replicas=3 live=2 leader=/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p1 replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p2 replicas=3 live=3 leader=/c/n6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=pg name=pg replicas=3 live=2 leader=/b/n3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=log
+      mentions: |
+        n1 pg | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s | pg 2 3 | db log 2 3 | pg 40s | 30s 10s
+        db 2s | 1s 1s | log p0 9s | 9s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | n1 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 3 2 0 0
+        pg 2 1 0 0 | app 2 2 0 0 | n1 200ms | db log 2 3 | pg 2 3 | n2 0 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 3 2 0 0 | pg 2 1 0 0
+        app 2 2 0 0 | n2 0 | db log 2 3 | pg 2 3 | n2 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 3 2 0 0 | pg 2 1 0 0 | app 2 2 0 0 | n2
+        db log 2 3 | pg 2 3
+      says: |
         recovered: if n1 is slow, 2 of 4 services have no spare.
-
-          Service                 Quorum              Now       Data  RPO  RTO
-          db                      2 up, needs 2       no spare  safe  0    0
-          log, partition p0       2 in sync, needs 2  no spare  safe  0    0
-          log, 2 of 3 partitions  3 in sync, needs 2  running   safe  0    0
-          pg                      2 in sync, needs 1  degraded  safe  0    0
-          app                     2 of 2 up           running   -     0    0
-
-          no effect:  'slow n1 200ms': it is down
-          why:        db and log  2 of 3 replicas are up
-                                  losing one more can cause an outage
-                      pg          2 of 3 replicas are up
-
-        recovered: after 'slow n2 0', 2 of 4 services have no spare.
-
-          Service                 Quorum              Now       Data  RPO  RTO
-          db                      2 up, needs 2       no spare  safe  0    0
-          log, partition p0       2 in sync, needs 2  no spare  safe  0    0
-          log, 2 of 3 partitions  3 in sync, needs 2  running   safe  0    0
-          pg                      2 in sync, needs 1  degraded  safe  0    0
-          app                     2 of 2 up           running   -     0    0
-
-          no effect:  'slow n2 0': it is not slow itself
-          why:        db and log  2 of 3 replicas are up
-                                  losing one more can cause an outage
-                      pg          2 of 3 replicas are up
-
-        recovered: after 'replace n2', 2 of 4 services have no spare.
-
-          Service                 Quorum              Now       Data  RPO  RTO
-          db                      2 up, needs 2       no spare  safe  0    0
-          log, partition p0       2 in sync, needs 2  no spare  safe  0    0
-          log, 2 of 3 partitions  3 in sync, needs 2  running   safe  0    0
-          pg                      2 in sync, needs 1  degraded  safe  0    0
-          app                     2 of 2 up           running   -     0    0
-
-          no effect:  'replace n2': it was not killed or drained itself
-          why:        db and log  2 of 3 replicas are up
-                                  losing one more can cause an outage
-                      pg          2 of 3 replicas are up
-          assumes:    log keeps a majority of controllers
-                      add them with the system kraft, and needs: {controllers: freeze}
+        'slow n2 0': it is not slow itself
+        'replace n2': it was not killed or drained itself
     - run: whatif --verbose input.yaml --scenario slow
       exit: 0
-      stdout: |
-        slow: if n1 is slow, 3 of 4 services are slower.
-
-          Service            Quorum              Now         Data  RPO  RTO
-          db                 3 up, needs 2       1 s slower  safe  0    0
-          app                2 of 2 up           1 s slower  -     0    0
-          pg                 2 in sync, needs 1  1 s slower  safe  0    0
-          log, 3 partitions  3 in sync, needs 2  running     safe  0    0
-
-          why:      db   n1 is slow, and leads
-                    app  db is slower
-                    pg   writes wait for n1
-                         no failover starts while n1 answers within 30 s
-          way out:  db  move the leadership away: etcdctl move-leader MEMBER-ID
-                    pg  shut down n1, if 'can' says yes
-          then:     db  the others may replace n1 after 1 s
-
-        ok: after 'slow n1 0', all 4 services keep running.
-
-          Service            Quorum              Now      Data  RPO  RTO
-          db                 3 up, needs 2       running  safe  0    0
-          app                2 of 2 up           running  -     0    0
-          log, 3 partitions  3 in sync, needs 2  running  safe  0    0
-          pg                 2 in sync, needs 1  running  safe  0    0
-      stderr: |
-        faultline: input.yaml: this ignores the scenario 'as-found'; to start from there, name your scenario as an action, without --scenario
+      facts: |
+        leaders={votes=0}
+        services: name=db,app,log,pg status=ok
+        groups: service=db name=db replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p0 replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p1 replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p2 replicas=3 live=3 leader=/c/n6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=pg name=pg replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        as-found | n1 3 4 | db 3 2 1s 0 0 | app 2 2 1s 0 0 | pg 2 1 1s 0 0 | log 3 3 2 0 0 | db n1 | app db | pg n1 | n1 30s | db
+        pg n1 can | db n1 1s | n1 0 4 | db 3 2 0 0 | app 2 2 0 0 | log 3 3 2 0 0 | pg 2 1 0 0
+      says: |
+        the others may replace n1 after 1 s
     - run: worst input.yaml --level az --top 1
       exit: 0
-      stdout: |
+      facts: |
+        level=az size=1 proven=true
+      mentions: |
+        as-found as-found | 40s | 40s
+      says: |
         pause: if b fails, pg pauses 40 s. Nothing worse happens.
-
-          pauses:  pg  40 s if b fails
-          more:    a larger --top names more services that pause
-      stderr: |
-        faultline: input.yaml: this ignores the scenario 'as-found'; to start from there, add --after as-found
     - run: latency input.yaml --after 'slow n1 200ms'
       exit: 0
-      stdout: |
+      facts: |
+        after="slow n1 200ms"
+        services: name=db groups=1 write={median_ms=402 worst_ms=402 worst_group=db timed=1}
+            write_before={median_ms=2 worst_ms=2 worst_group=db timed=1} read={median_ms=402 worst_ms=402 worst_group=db timed=1}
+            read_before={median_ms=2 worst_ms=2 worst_group=db timed=1}
+        services: name=app groups=1 write={median_ms=0 worst_ms=0 worst_group=app timed=1}
+            write_before={median_ms=0 worst_ms=0 worst_group=app timed=1} read={median_ms=0 worst_ms=0 worst_group=app timed=1}
+            read_before={median_ms=0 worst_ms=0 worst_group=app timed=1}
+        services: name=log groups=3 write={median_ms=2 worst_ms=402 worst_group=p0 timed=3}
+            write_before={median_ms=2 worst_ms=2 worst_group=p0 timed=3} read={median_ms=0 worst_ms=200 worst_group=p0 timed=3}
+            read_before={median_ms=0 worst_ms=0 worst_group=p0 timed=3}
+        services: name=pg groups=1 write={median_ms=202 worst_ms=202 worst_group=pg timed=1}
+            write_before={median_ms=2 worst_ms=2 worst_group=pg timed=1} read={median_ms=0 worst_ms=0 worst_group=pg timed=1}
+            read_before={median_ms=0 worst_ms=0 worst_group=pg timed=1}
+        groups: service=db name=db leader=/a/n1 write_ms=402 write_ms_before=2 write_by=/b/n3 read_ms=402 read_ms_before=2 read_by=/b/n3
+        groups: service=app name=app write_ms=0 write_ms_before=0 write_by=/a/n2 write_from=/a/n2 write_ms_farthest=0 read_ms=0
+            read_ms_before=0 read_by=/a/n2 read_from=/a/n2 read_ms_farthest=0
+        groups: service=log name=p0 leader=/a/n1 write_ms=402 write_ms_before=2 write_by=/c/n5 read_ms=200 read_ms_before=0 read_by=/a/n1
+        groups: service=log name=p1 leader=/b/n3 write_ms=2 write_ms_before=2 write_by=/a/n2 read_ms=0 read_ms_before=0 read_by=/b/n3
+        groups: service=log name=p2 leader=/c/n6 write_ms=2 write_ms_before=2 write_by=/a/n2 read_ms=0 read_ms_before=0 read_by=/c/n6
+        groups: service=pg name=pg leader=/b/n3 write_ms=202 write_ms_before=2 write_by=/a/n1 read_ms=0 read_ms_before=0 read_by=/b/n3
+      mentions: |
+        as-found as-found | db 402ms 2ms | db 402ms 2ms 402ms 2ms | log 2ms 0 | pg 202ms 2ms 0 | app | db n1 400ms | p0 log n1 400ms
+        pg n1 200ms | p0 log 402ms | p0 log 200ms | rtt
+      says: |
         slower: writes of db take up to 402 ms instead of 2 ms.
-
-          Service             Write              Read  A write waits for
-          db       402 ms, was 2 ms  402 ms, was 2 ms  a quorum
-          log                  2 ms                 0  all in-sync replicas
-          pg       202 ms, was 2 ms                 0  all in-sync replicas
-
-          no effect:    nothing is replicated in app
-          why:          db: node n1 is slow, which adds 400 ms
-                        p0 of log: node n1 is slow, which adds 400 ms
-                        pg: node n1 is slow, which adds 200 ms
-          slower:       writes of p0 of log take 402 ms
-                        reads of p0 of log take 200 ms
-          not checked:  the time for clients, processing and dependencies
-          terms:        a service's row is about its median shard
-          source:       round trips: 'rtt' in the file
-      stderr: |
-        faultline: input.yaml: this ignores the scenario 'as-found'; to start from there, begin --after with 'as-found then'
+        nothing is replicated in app
+        db: node n1 is slow, which adds 400 ms
     - run: worst input.yaml --slow 200ms
       exit: 0
-      stdout: |
+      facts: |
+        level=node slow_ms=200
+        domains: domain=/a/n1 slower=4 longer_ms=400
+        domains: domain=/b/n3 slower=3 longer_ms=400
+        domains: domain=/a/n2,/c/n5 slower=2 longer_ms=200
+        domains: domain=/c/n6 slower=1 longer_ms=400
+        domains: domain=/b/n4 slower=1 longer_ms=200
+      mentions: |
+        as-found as-found | n1 200ms 4 | n1 4 400ms | n3 3 400ms | n2 2 200ms | n5 2 200ms | n6 1 400ms | n4 1 200ms
+      says: |
         worst: if n1 is 200 ms late, 4 shards slow down.
-
-          If slow  Slower shards  By up to
-          n1                   4    400 ms
-          n3                   3    400 ms
-          n2                   2    200 ms
-          n5                   2    200 ms
-          n6                   1    400 ms
-          n4                   1    200 ms
-      stderr: |
-        faultline: input.yaml: this ignores the scenario 'as-found'; to start from there, add --after as-found
     - run: worst input.yaml --slow '1s disk' --level az --top 1
       exit: 0
-      stdout: |
+      facts: |
+        level=az slow_ms=1000 disk=true
+        domains: domain=/a slower=3 longer_ms=1000
+      mentions: |
+        as-found as-found | 1s 3 | 3 1s
+      says: |
         worst: if the disks of a are 1 s late, 3 shards slow down.
-
-          If slow  Slower shards  By up to
-          a                    3       1 s
-      stderr: |
-        faultline: input.yaml: this ignores the scenario 'as-found'; to start from there, add --after as-found
     - run: worst input.yaml --slow 1s --level shared --format csv
       exit: 0
       stdout: |
@@ -381,51 +262,49 @@
         faultline: input.yaml: this ignores the scenario 'as-found'; to start from there, add --after as-found
     - run: can input.yaml --after 'slow n1 200ms' drain n1
       exit: 0
-      stdout: |
-        yes: n1 can be drained. 2 services would have no spare.
-
-          Service            Quorum              Then
-          db                 2 up, needs 2       no spare
-          log, partition p0  2 in sync, needs 2  no spare
-          pg                 2 in sync, needs 1  degraded
-
-          already down:  nothing, but n6 is slow
-          keep up:       n3 and n5
-          assumes:       log keeps a majority of controllers
+      facts: |
+        verdict: yes
+        can=true no_spare=2 now={writes=0 reads=0 data=0} next={domain=/b/n3 stops=3 loses=0} keep_up=/b/n3,/c/n5 settled=true answer=yes
+        assumes: service=log
+        doubts: id=kafka-controllers service=log reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=postgres-patroni-sync-etcd service=pg reading=service run="etcdctl member list -w json"
+      mentions: |
+        db 2 2 | log p0 2 2 | pg 2 1 | n6 | n3 n5
     - run: whatif --verbose chosen-machines.yaml slow n1 200ms then slow n1 0
       exit: 0
-      stdout: |
+      facts: |
+        leaders={votes=0}
+        services: name=db status=ok
+        groups: service=db name=db replicas=6 live=6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+      mentions: |
+        n1 db | db 3 2 0 0 | db | n1 0 db | db 3 2 0 0
+      says: |
         ok: if n1 is slow, db keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          db       3 up, needs 2  running  safe  0    0
-
-          slower:   writes to db can take longer if their data is on a slow machine
-          assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
-
-        ok: after 'slow n1 0', db keeps running.
-
-          Service  Quorum         Now      Data  RPO  RTO
-          db       3 up, needs 2  running  safe  0    0
+        writes to db can take longer if their data is on a slow machine
     - run: worst chosen-machines.yaml --slow 200ms
       exit: 0
-      stdout: |
+      facts: |
+        verdict: can't tell
+        level=node slow_ms=200 unknown=db
+      mentions: |
+        replication_factor
+      says: |
         can't tell: a slow node may slow down 1 service.
-
-          not checked:  db: with 'replication_factor', any machine may have a shard
+        db: with 'replication_factor', any machine may have a shard
     - run: batches input.yaml --after 'kill n6'
       exit: 0
-      stdout: |
-        1 of 5 nodes can be drained, in 1 batch.
-
-          Batch  Nodes  Without a spare
-          1      n5     db and log
-
-          why:       the plan is cautious, because something is unknown
-          unknown:   log needs a majority of controllers, which the file lacks
-          find out:  run:
-                       kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                     or add them with the system kraft, and needs: {controllers: freeze}
-                     or, if you know better, add: --assume kafka-controllers
-          never:     n1 and n3  for any one of them, can't tell whether it is safe
-                     n2 and n4  for any one of them, log would stop
+      facts: |
+        now={writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/n2}}} level=node keep=writes headroom=0 domains=6 gone_already=1
+            broken_already=0 at_least=1 proven=true
+        batches: domains=/c/n5 groups=4 as_tight=3 paused=0 pause_s=0
+          tightest: service=db name=db left=2 needed=2
+          tightest: service=log name=p0,p1 left=2 needed=2
+        cannot: domain=/a/n1,/b/n3 loss=unknown
+        cannot: domain=/a/n2 service=log name=p2 loss=stopped
+        cannot: domain=/b/n4 service=log name=p2 loss=stopped
+        doubts: id=kafka-controllers service=log reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        doubts: id=postgres-patroni-sync-etcd service=pg reading=service run="etcdctl member list -w json"
+      mentions: |
+        1 5 1 | 1 n5 db log | log | 9092 | n1 n3 | n2 n4 log

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
 
@@ -22,7 +23,7 @@ static void kill__shows_its_effects_at_once(void **state)
 	struct fixture f = open_example();
 	const char *s = press(&f, "jK");
 
-	assert_shows(s, "eu-1 killed: 1 shard has data offline, 1 stops");
+	assert_shows(s, "eu-1 killed: 1 shard has " SAYS_DATA_OFFLINE ", 1 stops");
 	assert_shows(s, " DATA OFFLINE   Both services stop.");
 	assert_shows(s, "  eu-1 failed.\n");
 	assert_non_null(strstr(row(&f, ">eu-1<"), "DEAD"));
@@ -106,7 +107,8 @@ static void remedies__work_where_they_are_shown(void **state)
 	                             "services: {db: {system: raft, replicas: [n1, n2, n3]}}\n",
 	                             100, 30, true);
 
-	assert_shows(press(&f, ":kill n1 and kill n2<Enter>23"), "Press R to bring back what it lacks. Or press A");
+	assert_shows(press(&f, ":kill n1 and kill n2<Enter>23"),
+	             "Press R to " SAYS_BRING_BACK " what it lacks. Or press A");
 	assert_shows(press(&f, "A"), "accept db/db? writes resume");
 	assert_shows(press(&f, "<Esc>R"), "n1 and n2 restored");
 	release(&f);

@@ -15,6 +15,7 @@
 
 #include "lib/given.h"
 #include "lib/randoms.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/view/view_p.h"
 #include "words/name_words.h"
@@ -202,7 +203,7 @@ static unsigned check_places(struct world *w)
 		sb_add_failure_label(&label, w->m, i, 0);
 		if (!is_outage(condition_of_total(i)))
 			must_hold(w, !stops(w, VERB_KILL, p, NO_SERVICE), sb_text(&label), p);
-		if (strstr(sb_text(&label), "would stop"))
+		if (strstr(sb_text(&label), SAYS_WOULD_STOP))
 			must_hold(w, stops(w, VERB_KILL, p, NO_SERVICE), sb_text(&label), p);
 		checked++;
 	}

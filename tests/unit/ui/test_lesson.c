@@ -15,6 +15,7 @@
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
+#include "lib/wording.h"
 #include "loader/builtin_systems.h"
 #include "model/lesson.h"
 #include "ui/ui_p.h"
@@ -383,7 +384,7 @@ static void predict__covers_and_asks_first(void **state)
 
 	(void)state;
 	assert_shows(press(&f, "p"), "Quiz mode: forecasts are hidden");
-	assert_hides(screen(&f), "would stop");
+	assert_hides(screen(&f), SAYS_WOULD_STOP);
 	assert_shows(press(&f, "w"), "Quiz mode hides the worst failures");
 	assert_shows(press(&f, "K"), "After 'kill eu': Does it run? (1 of 2)\n");
 	assert_int_equal(state_position(f.s), 0);
@@ -401,7 +402,7 @@ static void predict__covers_and_asks_first(void **state)
 	press(&f, "u]");
 	assert_shows(screen(&f), "After 'kill eu': Does it run? (1 of 2)\n");
 	assert_shows(press(&f, "<Space><Space><Space>p"), "Quiz mode is off");
-	assert_shows(press(&f, "u"), "would stop");
+	assert_shows(press(&f, "u"), SAYS_WOULD_STOP);
 	release(&f);
 }
 
@@ -460,10 +461,10 @@ static void the_stage__has_the_labeled_lines_of_whatif(void **state)
 	struct fixture f = open_example();
 
 	assert_hides(press(&f, ":kill feed<Enter>P"), "pauses:");
-	assert_hides(screen(&f), "way out:");
+	assert_hides(screen(&f), SAYS_WAY_OUT ":");
 	assert_shows(row(&f, "solo"), "OFFLINE");
 	assert_shows(press(&f, "n"), "pauses:   kv, shard g2  2 s");
-	assert_shows(screen(&f), "kv, shard g1  bring back feed");
+	assert_shows(screen(&f), "kv, shard g1  " SAYS_BRING_BACK " feed");
 	release(&f);
 }
 
@@ -567,12 +568,12 @@ static void a_lesson__shows_replicas_and_outcomes(void **state)
 	(void)state;
 	assert_hides(press(&f, "t"), "(power)"); /* hidden until the question is answered */
 	assert_hides(screen(&f), "If it fails");
-	assert_shows(row(&f, "mail"), "mail L a1 R b1 R c1 3 up, needs 2 running");
+	assert_shows(row(&f, "mail"), "mail L a1 R b1 R c1 " SAYS_QUORUM(3, 2) " running");
 	assert_shows(press(&f, "<Space><Space>"), "feed-7 (power)");
-	assert_shows(row(&f, "mail"), "mail X a1 X b1 R c1 1 up, needs 2 DOWN");
-	assert_shows(row(&f, "chat"), "chat X a1 L b2 R c1 2 up, needs 2 no spare");
-	assert_hides(screen(&f), "way out:");
-	assert_shows(press(&f, "n"), "way out:  mail  bring back feed-7");
+	assert_shows(row(&f, "mail"), "mail X a1 X b1 R c1 " SAYS_QUORUM(1, 2) " DOWN");
+	assert_shows(row(&f, "chat"), "chat X a1 L b2 R c1 " SAYS_QUORUM(2, 2) " " SAYS_NO_SPARE);
+	assert_hides(screen(&f), SAYS_WAY_OUT ":");
+	assert_shows(press(&f, "n"), SAYS_WAY_OUT ":  mail  " SAYS_BRING_BACK " feed-7");
 	assert_shows(screen(&f), "pauses:   chat  2 s");
 	assert_shows(screen(&f), "End of the lesson");
 	release(&f);
@@ -644,7 +645,7 @@ static void mistakes__leave_the_slide_in_view(void **state)
 	press(&f, "<Space><Space><Space><Left><Left><Down><Down><Down><Right><Space>");
 	assert_shows(screen(&f), "until repaired (you said none)");
 	assert_shows(screen(&f), "The backup needs a restore");
-	assert_hides(screen(&f), "bring back");
+	assert_hides(screen(&f), SAYS_BRING_BACK);
 	sb_add_lesson_score(&score, f.ui);
 	assert_string_equal(sb_text(&score), "You got 1 of 2 right in \"Five ways to replicate\".\n");
 	release(&f);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "lib/explorer.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
 #include "ui/view/map_p.h"
@@ -246,7 +247,8 @@ static void service__has_its_replicas_on_the_map(void **state)
 	assert_shows(screen(&f), ">a<  L2");
 	assert_shows(press(&f, ":kill a<Enter>"), "x2 ");
 	assert_hides(press(&f, "v"), "L leader");
-	assert_shows(press(&f, "v"), "0 up, needs 1  DOWN  OFFLINE"); /* the worst shard, with its replicas */
+	assert_shows(press(&f, "v"),
+	             SAYS_QUORUM(0, 1) "  DOWN  OFFLINE"); /* the worst shard, with its replicas */
 	assert_shows(press(&f, "v"), "solo  replicas: ");
 	assert_hides(press(&f, "<Esc>"), "replicas: ");
 	release(&f);
@@ -314,7 +316,7 @@ static void shared_domain__has_a_label_but_beside_replicas(void **state)
 	                             "shared: {feed: {members: [n1, n2]}}\n"
 	                             "services: {kv: {replicas: [n1, n2, n3]}}\n", 80, 24, true);
 
-	assert_shows(press(&f, "5"), "feed  n1, n2  would stop 1 service");
+	assert_shows(press(&f, "5"), "feed  n1, n2  " SAYS_WOULD_STOP " 1 service");
 	assert_shows(press(&f, "2<Home>5"), ">n1<  leader");
 	assert_shows(screen(&f), "feed  n1, n2");
 	assert_hides(screen(&f), "n1, n2  would"); /* no label is shown anywhere next to replicas */
@@ -330,7 +332,7 @@ static void foot__counts_all_shards_that_stop(void **state)
 	                             "  votes: {system: raft, replicas: [n1, n2, n3]}\n"
 	                             "  all: {write: all, read: 1, replicas: [n1, n3]}\n", 80, 24, true);
 
-	assert_shows(press(&f, "5"), "would take data offline");
+	assert_shows(press(&f, "5"), "would take " SAYS_DATA_OFFLINE);
 	assert_shows(press(&f, ":kill n1 n2<Enter>"), "n1 and n2 killed: 2 services stop");
 	release(&f);
 }

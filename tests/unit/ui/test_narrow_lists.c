@@ -9,6 +9,7 @@
 
 #include "base/mem.h"
 #include "lib/explorer.h"
+#include "lib/wording.h"
 #include "ui/ui_p.h"
 
 static const char brokers[] =
@@ -87,7 +88,7 @@ static void verdicts__come_before_requirements(void **state)
 static void worst_effect__is_never_left_out(void **state)
 {
 	(void)state;
-	static const char effect[] = "have data offline";
+	static const char effect[] = "have " SAYS_DATA_OFFLINE;
 
 	for (int w = 40; w < 80; w += 3) {
 		struct fixture f = open_text(brokers, w, 40, false);

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
 
@@ -223,10 +224,11 @@ static void prompt__shows_what_enter_would_do(void **state)
 
 	assert_hides(screen(&f), "If you press Enter");
 	assert_shows(press(&f, ":kill AZ-1"), " If you press Enter");
-	assert_shows(screen(&f), "orders   running  down, may lose writes\n");
+	assert_shows(screen(&f), "orders   running  down, " SAYS_MAY_LOSE "\n");
 	assert_hides(press(&f, " and dr"), "If you press Enter"); /* the action is incomplete */
 	/* for several steps, the final result */
-	assert_shows(press(&f, "<C-u>kill AZ-1 then kill AZ-2"), "orders   running  data offline\n");
+	assert_shows(press(&f, "<C-u>kill AZ-1 then kill AZ-2"),
+	             "orders   running  " SAYS_DATA_OFFLINE "\n");
 	assert_shows(press(&f, "<C-u>kill AZ-1 then heal AZ-1"),
 	             "orders   running  running, pauses 1 s\n");
 	press(&f, "<C-u>kill AZ-1<Enter>");

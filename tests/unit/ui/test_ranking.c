@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
 #include "ui/view/overlay_p.h"
@@ -111,7 +112,7 @@ static void ranking__has_the_worst_first_and_follows_kills(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, "w"), "Which single failure does the most damage?");
-	assert_shows(row(&f, NULL), "eu (region) 1 shard has data offline, 3 stop");
+	assert_shows(row(&f, NULL), "eu (region) 1 shard has " SAYS_DATA_OFFLINE ", 3 stop");
 	assert_shows(screen(&f), "7 others");
 	press(&f, "K");
 	assert_int_equal(state_length(f.s), 1);
@@ -273,12 +274,12 @@ static void ranking__shows_the_effects_that_are_asked_for(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	assert_shows(press(&f, "w"), "has data offline");
+	assert_shows(press(&f, "w"), "has " SAYS_DATA_OFFLINE);
 	assert_shows(screen(&f), "t writes only");
-	assert_hides(press(&f, "t"), "1 shard has data offline");
+	assert_hides(press(&f, "t"), "1 shard has " SAYS_DATA_OFFLINE);
 	assert_shows(screen(&f), "t reads only");
-	assert_hides(press(&f, "t"), "1 shard has data offline");
-	assert_shows(press(&f, "t"), "1 shard has data offline");
+	assert_hides(press(&f, "t"), "1 shard has " SAYS_DATA_OFFLINE);
+	assert_shows(press(&f, "t"), "1 shard has " SAYS_DATA_OFFLINE);
 	assert_hides(screen(&f), "1 stops");
 	assert_shows(screen(&f), "t all effects");
 	assert_shows(press(&f, "t"), "1 stops");

@@ -15,6 +15,7 @@
 
 #include "lib/given.h"
 #include "lib/randoms.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "report/whatif.h"
 #include "ui/view/replicas/replicas_p.h"
@@ -301,21 +302,21 @@ static void compare_now(const struct claim *c, struct compared *n)
 	};
 	const char *cell = c->verdicts[VERDICT_NOW];
 
-	n->waits += has(cell, "WAITS FOR");
+	n->waits += has(cell, SAYS_WAITS_FOR);
 	if (is(c, "status", "down") && is(c, "reads", "stale")) { /* replicas that wait to start */
-		MUST(c, has(cell, "WAITS FOR") || !strcmp(cell, "STALE READS"));
+		MUST(c, has(cell, SAYS_WAITS_FOR) || !strcmp(cell, "STALE READS"));
 		return;
 	}
 	ARRAY_EACH(o, outages, COUNT_OF(outages))
 		if (is(c, "status", o->status)) {
-			MUST(c, has(cell, "WAITS FOR") || !strcmp(cell, o->word));
+			MUST(c, has(cell, SAYS_WAITS_FOR) || !strcmp(cell, o->word));
 			return;
 		}
 	if (is(c, "writes", "partial") || is(c, "reads", "partial"))
 		MUST(c, !strcmp(cell, "SOME REQUESTS FAIL"));
 	else if (!has(cell, "CUT OFF") && !has(cell, "slower"))
 		MUST(c, !strcmp(cell, is(c, "status", "ok")         ? "running"
-		                      : is(c, "status", "degraded") ? "degraded" : "no spare"));
+		                      : is(c, "status", "degraded") ? "degraded" : SAYS_NO_SPARE));
 }
 
 static void compare_data(const struct claim *c, struct compared *n)

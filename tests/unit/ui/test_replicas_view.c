@@ -9,6 +9,7 @@
 
 #include "lib/explorer.h"
 #include "lib/randoms.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/view/replicas/replicas_p.h"
 
@@ -47,16 +48,17 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 
 	(void)state;
 	assert_string_equal(selected_name(&f), "zone-b"); /* does the most harm */
-	assert_shows(row(&f, "sessions !"), "sessions ! ● a2 ★ b2 ● b4 · · 3 up, needs 2 running safe down");
+	assert_shows(row(&f, "sessions !"),
+	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " running safe down");
 	assert_shows(row(&f, "orders"), "orders (3) ● a1-2 ● b1,b3 ● c1-3 ·");
-	assert_shows(row(&f, "would stop"), "would stop 0 2* 0 0 services if that AZ fails");
+	assert_shows(row(&f, SAYS_WOULD_STOP), SAYS_WOULD_STOP " 0 2* 0 0 services if that AZ fails");
 	assert_shows(screen(&f), "sessions can lose its quorum at once: 2 of its 3 replicas are in zone-b.");
 	assert_hides(screen(&f), "✕"); /* not even in the legend */
 	assert_shows(press(&f, "l"), "billing would lose its last backup");
 	assert_shows(press(&f, "hK"), "2 of 4 services stop.");
-	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · 1 up, needs 2 DOWN may lose");
-	assert_shows(row(&f, "bring back"),
-	             "sessions 1 up, needs 2 may lose writes way out: bring back zone-b");
+	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · " SAYS_QUORUM(1, 2) " DOWN may lose");
+	assert_shows(row(&f, SAYS_BRING_BACK),
+	             "sessions " SAYS_QUORUM(1, 2) " " SAYS_MAY_LOSE " " SAYS_WAY_OUT ": " SAYS_BRING_BACK " zone-b");
 	assert_shows(screen(&f), "or promote d1 (loses up to 1 s");
 	assert_shows(press(&f, ":heal zone-b"), "2 services would run again.");
 	assert_shows(press(&f, "<Esc>"), "is back");
@@ -80,7 +82,7 @@ static struct fixture open_uneven_zones(const char *stem, int w)
 static void names__are_whole_whenever_they_fit(void **state)
 {
 	static const char *const stems[] = {"web", "shop", "storage", "database-node"};
-	const int others = text_cells(" would stop az-3 3 up, needs 2 data offline");
+	const int others = text_cells(" " SAYS_WOULD_STOP " az-3 " SAYS_QUORUM(3, 2) " " SAYS_DATA_OFFLINE);
 
 	(void)state;
 	ARRAY_EACH(stem, stems, COUNT_OF(stems)) {
@@ -91,7 +93,7 @@ static void names__are_whole_whenever_they_fit(void **state)
 			struct fixture f = open_uneven_zones(*stem, w);
 
 			assert_shows(row(&f, "orders !"), sb_text(&cells));
-			assert_shows(row(&f, "orders !"), "3 up, needs 2");
+			assert_shows(row(&f, "orders !"), SAYS_QUORUM(3, 2));
 			release(&f);
 		}
 	}
@@ -147,10 +149,10 @@ static void matrix__is_the_grid_mode(void **state)
 	(void)state;
 	assert_shows(press(&f, "5m"), "If this AZ fails");
 	assert_true(ui_shows_grid(f.ui));
-	assert_shows(row(&f, "sessions !"), "no spare down running running");
+	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down running running");
 	assert_shows(press(&f, "ttt"), "If this AZ fails: data");
 	assert_hides(row(&f, "sessions !"), "down");
-	assert_shows(press(&f, "<Esc>"), "would stop");
+	assert_shows(press(&f, "<Esc>"), SAYS_WOULD_STOP);
 	assert_hides(press(&f, "K3"), "If this AZ");
 	assert_shows(screen(&f), "pauses:");
 	release(&f);
@@ -176,7 +178,7 @@ static void twelve_racks__fit_80_columns(void **state)
 
 	(void)state;
 	assert_shows(row(&f, "rack-…"), "10 11 12 13 14 15 16 17 18 19 20 21 Quorum");
-	assert_shows(row(&f, "would stop"), "0 1* 0 0 0 0 0 0 0 0 0 1");
+	assert_shows(row(&f, SAYS_WOULD_STOP), "0 1* 0 0 0 0 0 0 0 0 0 1");
 	assert_shows(screen(&f), "one has only one copy of its data.");
 	release(&f);
 }
@@ -190,7 +192,7 @@ static void chain__takes_one_line_with_its_cause_first(void **state)
 
 	(void)state;
 	assert_shows(press(&f, "K"), "kv lost quorum → api → web");
-	assert_shows(row(&f, "web"), "WAITS FOR api");
+	assert_shows(row(&f, "web"), SAYS_WAITS_FOR " api");
 	release(&f);
 }
 
@@ -209,7 +211,7 @@ static void workloads__have_quorums_first_and_single_pods_folded(void **state)
 	assert_string_equal(selected_name(&f), "zone-c");
 	assert_shows(screen(&f), "store/");
 	assert_hides(screen(&f), "★");
-	assert_shows(row(&f, "would stop"), "20* 0 1");
+	assert_shows(row(&f, SAYS_WOULD_STOP), "20* 0 1");
 	press(&f, "j");
 	assert_shows(selected_row(&f), "nats !");
 	press(&f, "jjk"); /* over the next heading and back */
@@ -309,20 +311,20 @@ static void quorum__is_in_the_terms_of_the_system(void **state)
 	static const struct { const char *service, *steps, *cells;
 	} all[] = {
 		{"write: 1, read: 1, leader: none, rebuild: 0, replicas: [a1, b1]", "kill a1",
-	     "1 of 2 up no spare"},
+	     "1 of 2 up " SAYS_NO_SPARE},
 		{"write: 3, read: 2, rebuild: 2, leader: none, replicas: [a1, a2, b1, c1]", "kill zone-a",
-	     "2 nodes, needs 3 READ-ONLY"},
+	     SAYS_COUNT(2, "nodes", 3) " READ-ONLY"},
 		{"write: majority in each az, replicas: [a1, a2, a3, b1, b2, b3]", "kill a1",
-	     "2 up, needs 2 per AZ"},
+	     SAYS_QUORUM(2, 2) " per AZ"},
 		{"system: primary-standby, replicas: [a1, b1]", "kill a1", "✕ a1 ○ b1 · primary down"},
-		{"system: galera, replicas: [a1, a2, b1, b2, c1]", "kill zone-a", "3 up, needs 2"},
-		{"replicas: [a1, b1, {at: c1, role: witness}]", "drain a1", "□ a1 ★ b1 ▲ c1 2 up, needs 2"},
-		{"replicas: [a1, b1, c1]", "isolate zone-a", "◌ a1 ┊● b1 ● c1 2 up, needs 2"},
+		{"system: galera, replicas: [a1, a2, b1, b2, c1]", "kill zone-a", SAYS_QUORUM(3, 2)},
+		{"replicas: [a1, b1, {at: c1, role: witness}]", "drain a1", "□ a1 ★ b1 ▲ c1 " SAYS_QUORUM(2, 2)},
+		{"replicas: [a1, b1, c1]", "isolate zone-a", "◌ a1 ┊● b1 ● c1 " SAYS_QUORUM(2, 2)},
 		{"replicas: [a1, b1, c1]", "kill a1 then kill b1 c1 then heal a1", "◐ a1 ✕ b1 ✕ c1"},
-		{"replicas: [a1, b1, c1]", "slow a1 200ms", "★~a1 ● b1 ● c1 3 up, needs 2 400 ms slower"},
+		{"replicas: [a1, b1, c1]", "slow a1 200ms", "★~a1 ● b1 ● c1 " SAYS_QUORUM(3, 2) " 400 ms slower"},
 		{"system: cassandra, replication_factor: 3, replicas: [a1, a2, a3, b1, b2, b3, c1, c2, c3]",
-	     "kill a1", "2● 1✕ 3● 3● 2 up, needs 2"},
-		{"replicas: [zone-a, zone-b, c1]", "kill c1", "★ ● ✕ c1 2 up, needs 2"},
+	     "kill a1", "2● 1✕ 3● 3● " SAYS_QUORUM(2, 2)},
+		{"replicas: [zone-a, zone-b, c1]", "kill c1", "★ ● ✕ c1 " SAYS_QUORUM(2, 2)},
 	};
 
 	(void)state;
@@ -402,7 +404,7 @@ static void hidden_problems__are_counted_and_named(void **state)
 	screen(&f);
 	assert_shows(row(&f, "↓ 188 more"), ", 2 hurt");
 	press(&f, "3");
-	assert_shows(row(&f, "svc199, shard p999"), "way out");
+	assert_shows(row(&f, "svc199, shard p999"), SAYS_WAY_OUT);
 	assert_shows(press(&f, "3G"), "↑ 188 more");
 	assert_shows(row(&f, "svc199"), "DOWN in 1 of 5");
 	release(&f);
@@ -415,11 +417,12 @@ static void many_shards__have_forecasts_and_problems(void **state)
 
 	(void)state;
 	assert_true(is_too_large_for_frame(f.ui));
-	assert_shows(screen(&f), "svc0 would stop.");
-	assert_shows(row(&f, "would stop"), "1* 0 0");
+	assert_shows(screen(&f), "svc0 " SAYS_WOULD_STOP ".");
+	assert_shows(row(&f, SAYS_WOULD_STOP), "1* 0 0");
 	assert_null(f.ui->forecasts.query.working);
 	press(&f, "K");
-	assert_shows(row(&f, "bring back"), "p777 1 up, needs 2 may lose writes way out: bring back a");
+	assert_shows(row(&f, SAYS_BRING_BACK),
+	             "p777 " SAYS_QUORUM(1, 2) " " SAYS_MAY_LOSE " " SAYS_WAY_OUT ": " SAYS_BRING_BACK " a");
 	release(&f);
 }
 
@@ -460,7 +463,7 @@ static void details__have_the_whole_pane_and_follow_the_state(void **state)
 	assert_hides(screen(&f), "assumes:");
 	assert_shows(press(&f, "3"), "assumes:");
 	assert_int_equal(f.ui->focus, VIEW_WHY);
-	assert_shows(press(&f, "u"), "2 services would stop.");
+	assert_shows(press(&f, "u"), "2 services " SAYS_WOULD_STOP ".");
 	assert_selects(&f, "3", "zone-b");
 	assert_true(ui_shows_grid(f.ui));
 	release(&f);

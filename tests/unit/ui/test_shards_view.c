@@ -14,6 +14,7 @@
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
 
@@ -123,7 +124,7 @@ static void shards__stand_worst_first(void **state)
 	assert_non_null(lost);
 	assert_non_null(down);
 	assert_true(lost < down);
-	assert_string_equal(row(&f, "kv/g2"), "kv/g2 DOWN may lose writes until back none (was a)");
+	assert_string_equal(row(&f, "kv/g2"), "kv/g2 DOWN " SAYS_MAY_LOSE " until back none (was a)");
 	release(&f);
 }
 

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
 
@@ -23,7 +24,7 @@ static void first_screen__answers_before_it_is_asked(void **state)
 	const char *s = screen(&f);
 
 	assert_shows(s, " ALL SERVICES UP\n");
-	assert_string_equal(row(&f, "solo"), "solo running data offline");
+	assert_string_equal(row(&f, "solo"), "solo running " SAYS_DATA_OFFLINE);
 	assert_shows(s, "feed (power)");
 	assert_shows(s, "If eu fails\n");
 	assert_shows(s, "Nothing real is touched.");
@@ -192,7 +193,7 @@ static void large_windows__explain_the_selection_below_the_list(void **state)
 		struct fixture f = open_text(example, sizes[i][0], sizes[i][1], false);
 
 		assert_shows(screen(&f), " Service ");
-		assert_shows(press(&f, "2"), "kv, shard g1  3 up, needs 2  running");
+		assert_shows(press(&f, "2"), "kv, shard g1  " SAYS_QUORUM(3, 2) "  running");
 		release(&f);
 	}
 }

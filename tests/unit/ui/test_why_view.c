@@ -14,6 +14,7 @@
 #include "lib/explorer.h"
 #include "lib/randoms.h"
 #include "lib/given.h"
+#include "lib/wording.h"
 #include "model/names.h"
 #include "words/state_words.h"
 #include "ui/ui_p.h"
@@ -48,10 +49,10 @@ static void next_failure__says_what_it_changes(void **state)
 	struct fixture f = open_text(text, 120, 40, true);
 
 	press(&f, ":kill e1 e2<Enter>");
-	assert_shows(press(&f, "2/pat<Enter><Enter>"), "WAITS FOR etcd");
+	assert_shows(press(&f, "2/pat<Enter><Enter>"), SAYS_WAITS_FOR " etcd");
 	assert_shows(screen(&f), "node a: may lose 30 s");
 	assert_shows(press(&f, "2/old<Enter><Enter>"), "node a: stale reads");
-	assert_shows(press(&f, "2/etcd<Enter><Enter>"), "node e3: data offline");
+	assert_shows(press(&f, "2/etcd<Enter><Enter>"), "node e3: " SAYS_DATA_OFFLINE);
 	release(&f);
 }
 
@@ -141,8 +142,9 @@ static void needs__are_told_with_the_first_link_that_broke(void **state)
 
 	assert_shows(press(&f, "2/db<Enter><Enter>"), "needed by  front, web");
 	press(&f, ":kill east west<Enter>");
-	assert_shows(press(&f, "2"), "WAITS FOR db");
-	assert_shows(press(&f, "/front<Enter><Enter>"), "front    1 up, needs 1  WAITS FOR db");
+	assert_shows(press(&f, "2"), SAYS_WAITS_FOR " db");
+	assert_shows(press(&f, "/front<Enter><Enter>"),
+	             "front    " SAYS_QUORUM(1, 1) "  " SAYS_WAITS_FOR " db");
 	assert_shows(screen(&f), "db: the primary is unavailable");
 	assert_shows(screen(&f), "needs      db (read-only without it)");
 	release(&f);
@@ -154,8 +156,8 @@ static void killing__is_told_with_what_needs_what_it_kills(void **state)
 	struct fixture f = open_text(fenceless, 80, 24, true);
 
 	press(&f, ":kill west<Enter>");
-	assert_shows(press(&f, "gg3"), "`-front  1 up, needs 1  WAITS FOR db");
-	assert_shows(press(&f, "1K2"), "WAITS FOR db");
+	assert_shows(press(&f, "gg3"), "`-front  " SAYS_QUORUM(1, 1) "  " SAYS_WAITS_FOR " db");
+	assert_shows(press(&f, "1K2"), SAYS_WAITS_FOR " db");
 	release(&f);
 }
 
@@ -253,7 +255,7 @@ static void why__tells_votes_replicas_and_the_next_death(void **state)
 	struct fixture f = open_example();
 	const char *s = press(&f, ":kill a<Enter>2/g1<Enter><Enter>");
 
-	assert_shows(s, "kv, shard g1  2 up, needs 2  no spare  safe  0    2 s");
+	assert_shows(s, "kv, shard g1  " SAYS_QUORUM(2, 2) "  " SAYS_NO_SPARE "  safe  0    2 s");
 	assert_shows(s, "Next failures that would hurt, worst first");
 	assert_shows(s, "node c: down");
 	assert_shows(s, "shared domain feed: down");
