@@ -8,8 +8,8 @@ uint32_t size_of(set s)
 {
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < TWIN_MAX_REPLICAS; i++)
-		n += has(s, i);
+	for (; s; s &= s - 1) /* removes the first replica */
+		n++;
 	return n;
 }
 

@@ -376,31 +376,67 @@ static bool waits_to_start(const struct shard_facts *s, const struct snapshot *w
 	return how.as_they_are == UINT32_MAX || !may_start_by(s, w, i, how);
 }
 
+/* Returns the replicas that reach domain d. */
+static set replicas_reaching(const struct shard_facts *s, const struct snapshot *w, domain_id d)
+{
+	set reaching = 0;
+
+	for (uint32_t i = 0; i < s->n; i++)
+		if (can_reach_each_other(s->m, w, s->places[i], d))
+			reaching |= only(i);
+	return reaching;
+}
+
+/*
+ * Sets `reach`, `meets` and `domains` for each replica. Domains that were down when the partitions
+ * changed aren't counted.
+ */
+static void find_reachable(const struct shard_facts *s, const struct snapshot *w, struct scene *sc)
+{
+	uint32_t counted = 0;
+
+	for (domain_id d = 0; d < s->m->ndomains; d++)
+		counted += !w->down_at_cut[d];
+	const uint32_t majority = counted / 2 + 1;
+
+	if (!is_partitioned(s->m, w)) {
+		for (uint32_t i = 0; i < s->n; i++) {
+			sc->from[i].reach = sc->from[i].meets = only(s->n) - 1;
+			sc->from[i].domains = MIN(counted, majority);
+		}
+		return;
+	}
+	for (domain_id d = 0; d < s->m->ndomains; d++) {
+		const set reaching = replicas_reaching(s, w, d);
+
+		for (uint32_t i = 0; i < s->n; i++) {
+			struct sight *sight = &sc->from[i];
+
+			if (!has(reaching, i))
+				continue;
+			if (d == s->places[i])
+				sight->reach = reaching;
+			sight->meets |= reaching;
+			if (!w->down_at_cut[d] && sight->domains < majority)
+				sight->domains++;
+		}
+	}
+}
+
+/* Completes the sight of replica i, after find_reachable. */
 static void fill_sight(const struct shard_facts *s, const struct snapshot *w, uint32_t i, struct scene *sc,
                         struct dependency_assumptions how)
 {
 	struct asker a = {s->m, w, s->places[i], how};
 	struct sight *sight = &sc->from[i];
 
-	for (uint32_t j = 0; j < s->n; j++)
-		if (i == j || can_reach_each_other(s->m, w, s->places[i], s->places[j]))
-			sight->reach |= only(j);
 	sight->live = sight->reach & sc->live;
-	for (uint32_t j = 0; j < s->n; j++)
-		for (domain_id d = 0; d < s->m->ndomains; d++)
-			if (can_reach_each_other(s->m, w, s->places[i], d) && can_reach_each_other(s->m, w, s->places[j], d))
-				sight->meets |= only(j);
 	bool is_guided = s->sem->fencing == FENCING_NONE &&
 	                 !s->sem->coordinator_detects; /* or all sides may write */
 	for (uint32_t k = 0; k < s->service->nneeds && s->sem->has_leader; k++)
 		is_guided |= s->service->needs[k].mode == NEED_FREEZE || s->service->needs[k].mode == NEED_READ_ONLY;
-	uint32_t counted = 0;
-	for (domain_id d = 0; d < s->m->ndomains && !is_guided; d++) {
-		counted += !w->down_at_cut[d];
-		sight->domains += !w->down_at_cut[d] && can_reach_each_other(s->m, w, s->places[i], d);
-	}
-	if (sight->domains > counted / 2 + 1)
-		sight->domains = counted / 2 + 1;
+	if (is_guided)
+		sight->domains = 0;
 	if (s->sem->fencing == FENCING_NONE) {
 		sight->detector_domains = sight->domains;
 		sight->domains = 0;
@@ -437,6 +473,7 @@ struct scene scene_of(const struct shard_facts *s, const struct snapshot *w, con
 		if (!has(g->stopped, i) && all_served(s, w, i, how))
 			*(has(g->empty, i) ? &sc.fillable : &sc.live) |= only(i);
 	}
+	find_reachable(s, w, &sc);
 	for (uint32_t i = 0; i < s->n; i++)
 		fill_sight(s, w, i, &sc, how);
 	return sc;
