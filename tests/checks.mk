@@ -98,6 +98,9 @@ cov: ## run all tests and print the lines covered
 	@sh tests/tools/coverage build/cov
 lint: ## check code, scripts and manuals with the linters that are installed
 	@sh tests/tools/lint $(CPPFLAGS_ALL)
+.PHONY: syntax
+syntax: $(B)/COMPILE ## print the compiler's warnings for src, without generating code
+	@printf '%s\n' $(SOURCES) | xargs -n 50 -P "$(PROCESSORS)" $(COMPILE) -fsyntax-only
 format: ## format the C lines that differ from SINCE=HEAD, with clang-format
 	@sh .ci/setup format
 	@sh tests/tools/format $(or $(SINCE),HEAD)
@@ -115,7 +118,7 @@ accept: $(PROGRAM) $(UNIT_PROGRAMS) ## update the expected outputs; review the d
 	@sh tests/tools/check-manual $(PROGRAM) --accept $(DOCUMENTS) $(MANUALS)
 	@ACCEPT=1 $(RUN_UNITS) $(UNIT_RUNS)
 fuzz: ## run each fuzzer with clang's libFuzzer for FUZZ_SECONDS=20
-	@$(MAKE) --no-print-directory CC=clang MODE=fuzz fuzzers
+	+@$(call build,CC=clang MODE=fuzz fuzzers)
 	@sh tests/tools/run-fuzzers $(FUZZ_SECONDS) build/fuzz
 bench: $(BENCHES) $(PROGRAM) ## measure time and memory with a million shards, and their growth with other input
 	@if command -v python3 >/dev/null; then \

@@ -9,7 +9,7 @@ units_named = $(foreach name,$(1),$(filter %/$(name),$(UNITS)))
 LINUX_UNITS := $(if $(MACOS),$(call units_named,test_out_of_memory test_memory_screen test_output_errors test_pipes))
 UNITS   := $(filter-out $(LINUX_UNITS),$(UNITS))
 # The slowest tests start first, so that no core waits for another at the end.
-LONGEST := $(call units_named,test_twin test_conformance test_out_of_memory test_keys test_journal_faults test_loss)
+LONGEST := $(call units_named,test_twin test_out_of_memory test_keys test_pipes test_journal_faults test_loss)
 UNITS   := $(LONGEST) $(filter-out $(LONGEST),$(UNITS))
 # Each of these can be built as a program. To save links, `make test` joins most of them in one.
 # The others replace functions of the C library, or take arguments.
@@ -52,11 +52,13 @@ $(B)/tests/all.o: $(B)/tests/all.c
 FUZZING := $(filter fuzz,$(MODE))
 $(UNITS) $(FUZZERS) $(BENCHES): $(B)/%: $(B)/%.o
 $(B)/tests/all: $(B)/tests/all.o $(JOINED_OBJECTS)
-$(UNITS) $(B)/tests/all: $(TEST_LIB)
-$(UNITS) $(B)/tests/all: EXTRA = $(TEST_LIB) $(TEST_LDLIBS)
-$(FUZZERS): $(if $(FUZZING),,$(B)/tests/fuzz/replay.o)
+$(UNITS) $(B)/tests/all: $(TEST_LIB) $(LIB)
+$(UNITS) $(B)/tests/all: EXTRA = $(TEST_LDLIBS)
+$(BENCHES): $(LIB)
+$(B)/libfuzzed.a: $(filter-out $(call objects_in,$(UNFUZZED_DIRS)),$(OBJECTS)) $(B)/OBJECTS
+$(FUZZERS): $(if $(FUZZING),$(B)/libfuzzed.a,$(B)/tests/fuzz/replay.o $(LIB))
 $(FUZZERS): EXTRA = $(if $(FUZZING),-fsanitize=fuzzer)
-$(UNITS) $(B)/tests/all $(FUZZERS) $(BENCHES): $(LIB) $(B)/LINK
+$(UNITS) $(B)/tests/all $(FUZZERS) $(BENCHES): $(B)/LINK
 	$(link)
 
 $(B)/TEST_OBJECTS: FORCE

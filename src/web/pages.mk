@@ -1,5 +1,9 @@
 # The page of `faultline share` and the playground. Both contain the explorer, compiled for WebAssembly.
 
+# The directories of src in both pages, and the ones that the playground adds to read files
+PAGE_DIRS := base model engine analysis words rules adviser ui web
+PLAY_DIRS := yaml systems pods loader exports manifests imports
+
 .PHONY: page play
 page: ## install missing packages, and build with the page of `faultline share`
 	@sh .ci/setup build page
@@ -14,7 +18,7 @@ play: ## install missing packages, and build the playground: build/play.html
 # if its tools are there. Other targets link it while its sources stay the same. PAGE is the
 # checksum of these, or empty: then `share` says to run `make page`.
 PAGE_SOURCES := $(filter-out %/platform.c %/descriptor.c %/sha256.c %/characters.c %/sandboxed_child.c %/process.c %/ui_preferences.c %/no_page.c, \
-	$(filter $(addprefix src/,base/% model/% engine/% analysis/% words/% rules/% adviser/% ui/% web/%),$(SOURCES)) \
+	$(filter $(call sources_in,$(PAGE_DIRS)),$(SOURCES)) \
 	$(addprefix src/report/,explorations.c columns.c) $(wildcard src/web/page/*.c))
 PAGE_COMPILE = clang --target=wasm32-wasi -std=c11 $(WARN) -Oz -DNDEBUG -D_GNU_SOURCE -D_WASI_EMULATED_MMAN \
 	-include src/web/page/wasi.h -Iinclude -Isrc -Ibuild/libyaml/include
@@ -38,7 +42,7 @@ $(B)/page.o: $(B)/PAGE $(B)/COMPILE
 # `make play` builds the playground, which can also read files. The source of libyaml comes from the
 # distribution, and is compiled for WebAssembly, too.
 YAML_SOURCES := $(addprefix build/libyaml/src/,api.c reader.c scanner.c parser.c)
-PLAY_SOURCES := $(PAGE_SOURCES) $(filter $(addprefix src/,yaml/% systems/% pods/% loader/% exports/% manifests/% imports/%),$(SOURCES)) \
+PLAY_SOURCES := $(PAGE_SOURCES) $(filter $(call sources_in,$(PLAY_DIRS)),$(SOURCES)) \
 	$(addprefix src/report/,json.c reassignment.c check/diagnostics.c) \
 	$(filter-out %/characters.c,$(wildcard src/web/play/*.c)) $(B)/embedded.c $(YAML_SOURCES)
 PLAY_PARTS := src/web/play/play.html src/web/page/page.css $(wildcard src/web/play/*.css) \
