@@ -141,6 +141,7 @@ struct found_machine {
 	/* bytes that its disks can hold, and hold; AMOUNT_NONE if unknown */
 	double capacity, used;
 	const char *lag;     /* how far its replica is behind, such as "11 MB"; or NULL */
+	const char *fault;   /* why it doesn't replicate, such as "is locked against writes"; or NULL */
 	const char *contact; /* where it answered for itself, or where to ask it; or NULL */
 	bool is_unnoticed;   /* it didn't answer, but the cluster still lists it as up */
 	bool is_unasked;     /* it could be asked itself, but only others say that it is up */
@@ -213,6 +214,9 @@ struct found_replica {
 	bool lagging : 1;        /* not in sync */
 	bool stalls : 1;         /* and writes would wait for it, even if it votes already */
 	bool has_position : 1;   /* an output shows how far it is */
+	bool is_idle : 1;        /* it has told its position, but wasn't seen to advance */
+	bool shows_link : 1;     /* an output would show if it had just been cut off */
+	bool shows_pause : 1;    /* or if it were paused or locked */
 	bool usual : 1;          /* a voter, or what its system makes of a replica without a role */
 	bool missing : 1;        /* only earlier exports have it: see import_options.earlier */
 	bool stopped : 1;        /* final: was up, but served nothing */
@@ -270,8 +274,12 @@ struct inventory {
 	})
 	drain_facts;
 	VEC(struct found_doubt) doubts;      /* all that the exports leave unknown */
-	/* final, with `in_memory`: `trusts` of each kind whose positions no output shows */
+	/* final, with `in_memory`: what a yes assumes about members, because no output shows it */
 	VEC(const char *) trusted;
+	/* final: a member that seems current stands still, while others have advanced */
+	bool has_standstill;
+	/* final: seconds after which an idle member would show that it is cut off; or 0 */
+	double idle_watch;
 	const char *no_requirement;          /* why no service gets a default requirement, or NULL */
 	/* final: all members, as a text for `import_options.earlier`; or NULL */
 	const char *members;

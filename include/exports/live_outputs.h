@@ -20,7 +20,7 @@ struct live_outputs {
 	const struct live_answer *lookups;
 	size_t nlookups;
 	/* the finished import of the same commands, a moment earlier; or NULL */
-	const struct inventory *first_sample;
+	const struct inventory *earlier_sample;
 	/* hosts that the question names: each is a machine, even if no output has it */
 	const char *const *hosts;
 	size_t nhosts;

@@ -26,7 +26,7 @@ struct imported {
 	uint32_t nnames;
 	/* as in struct found_machine, with a reference to the domain of each */
 	struct imported_member {
-		const char *domain, *lag, *contact;
+		const char *domain, *lag, *fault, *contact;
 		bool is_unasked;
 	} * members_seen;
 	uint32_t nmembers_seen;

@@ -16,6 +16,7 @@ struct export_status;
 struct seen_member {
 	domain_id machine;
 	const char *lag;     /* "11 MB", or NULL */
+	const char *fault;   /* "is locked against writes", or NULL */
 	const char *contact; /* its address for the system's tools, or NULL */
 	bool is_unasked;     /* only others say that it is up */
 };

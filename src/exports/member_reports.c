@@ -104,12 +104,23 @@ static struct slice declared_value(const struct reader *r, struct slice text, co
 	return (struct slice){0};
 }
 
-/* Checks the conditions of `ready`, "KEY=a|b" or just "KEY". Returns false if no key is there. */
-static bool read_readiness(const struct reader *r, struct slice text, enum member_state *ret)
+/* The GTID set of a member is empty until its first transaction. */
+static bool has_empty_log(const struct reader *r, struct slice text)
 {
-	const char *conditions = kind_subtext(r, "member", "ready");
+	const char *key = kind_subtext(r, "member", "applied");
+	const struct slice value = key ? value_of_key(text, slice_of(key)) : (struct slice){0};
+
+	return value.at && !value.len;
+}
+
+enum key_check { NOT_SHOWN, HOLDS, FAILS };
+
+/* Checks the conditions under `name`, "KEY=a|b" or just "KEY", whose keys the text has. */
+static enum key_check check_conditions(const struct reader *r, struct slice text, const char *name)
+{
+	const char *conditions = kind_subtext(r, "member", name);
 	struct slice rest = slice_of(conditions ? conditions : ""), condition;
-	bool has_any = false;
+	enum key_check result = NOT_SHOWN;
 
 	while (slice_word(&rest, &condition)) {
 		const struct slice value = value_of_key(text, slice_before(condition, "="));
@@ -117,13 +128,50 @@ static bool read_readiness(const struct reader *r, struct slice text, enum membe
 
 		if (!value.at)
 			continue;
-		has_any = true;
+		result = HOLDS;
 		if (!words.len)
 			continue;
 		if (!slice_is_like_any(value, arena_strndup(&r->inv->arena, words.at, words.len)))
-			*ret = REPORT_SYNCING;
+			return FAILS;
 	}
-	return has_any;
+	return result;
+}
+
+static enum member_state read_state(const struct reader *r, struct slice text)
+{
+	if (check_conditions(r, text, "ready") == FAILS)
+		return REPORT_SYNCING;
+	if (check_conditions(r, text, "linked") == FAILS)
+		return REPORT_CUT_OFF;
+	if (check_conditions(r, text, "unlocked") == FAILS)
+		return REPORT_LOCKED;
+	if (check_conditions(r, text, "applying") == FAILS)
+		return REPORT_PAUSED;
+	return REPORT_READY;
+}
+
+/* Reads a time as Go prints it. All others, such as "1m2s" and "never", count as endless. */
+static duration parse_silence(struct slice text)
+{
+	const struct slice unit = slice_strip(text, "0123456789.");
+	uint64_t n;
+
+	if (slice_is(text, "0") || slice_is_any(unit, "ns|µs"))
+		return 0;
+	if (!slice_uint(slice_before(slice_strip(text, "ms"), "."), &n) || n > UINT32_MAX)
+		return INT64_MAX;
+	if (slice_is(unit, "ms"))
+		return (duration)n * 1000;
+	return slice_is(unit, "s") ? (duration)n * 1000000 : INT64_MAX;
+}
+
+static void read_last_contact(const struct reader *r, struct slice text, struct member_report *ret)
+{
+	const struct slice contact = declared_value(r, text, "contact");
+
+	ret->has_silence = contact.len > 0;
+	if (contact.len && !ret->leads) /* old leaders say "never" */
+		ret->silence = parse_silence(contact);
 }
 
 void read_member_answer(struct reader *r, const char *server, struct slice text)
@@ -133,9 +181,14 @@ void read_member_answer(struct reader *r, const char *server, struct slice text)
 
 	report.position = read_position(r, declared_value(r, text, "applied"),
 	                                declared_value(r, text, "end"));
+	report.position.is_known |= has_empty_log(r, text);
 	report.position.sample = 0;
 	/* anything else is an error, or comes from a proxy, a client agent or a sentinel */
-	report.is_own = read_readiness(r, text, &report.state);
+	report.is_own = check_conditions(r, text, "ready") != NOT_SHOWN;
+	report.state = read_state(r, text);
+	report.shows_pause = check_conditions(r, text, "unlocked") != NOT_SHOWN;
+	report.leads = check_conditions(r, text, "leads") == HOLDS;
+	read_last_contact(r, text, &report);
 	report.name = declared_value(r, text, "name");
 	if (slice_has_only(whole, "0123456789abcdef"))
 		report.name = whole; /* the reply is only an ID */

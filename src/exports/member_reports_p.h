@@ -1,6 +1,6 @@
 /*
- * member_reports - what outputs say about a single member: that it has answered for itself, and
- * where it is in the log.
+ * member_reports - what outputs say about a single member: that it has answered for itself,
+ * whether it replicates, and where it is in the log.
  *
  * Readers only report this. inventory/own_answers.c decides who is up, and inventory/positions.c
  * who has caught up, with the same rules for all kinds.
@@ -8,11 +8,15 @@
 #ifndef EXPORTS_MEMBER_REPORTS_P_H
 #define EXPORTS_MEMBER_REPORTS_P_H
 
+#include "base/duration.h"
 #include "exports/reader_p.h"
 
 enum member_state {
 	REPORT_READY,
-	REPORT_SYNCING, /* it runs, but it joins, copies data, or has lost its primary */
+	REPORT_SYNCING, /* it runs, but it joins, or copies data */
+	REPORT_CUT_OFF, /* from its leader, or from the majority */
+	REPORT_PAUSED,  /* it applies no writes */
+	REPORT_LOCKED,  /* against writes, as for a backup */
 	REPORT_DOWN,    /* only its manager answers */
 	REPORT_SILENT,  /* it was asked in vain */
 };
@@ -33,10 +37,14 @@ struct member_report {
 	struct slice name;  /* or an ID or an address */
 	struct slice shard; /* empty if the member has only one log */
 	bool is_own;        /* the member itself said this, not another one */
+	bool leads;         /* in its own view */
 	bool is_delayed;    /* on purpose, so its position doesn't matter */
 	enum member_state state;
 	struct log_position position;
 	uint64_t lag; /* if the output states one instead of a position */
+	bool shows_pause; /* `state` would show if it were paused or locked */
+	bool has_silence;
+	duration silence; /* since its last contact with the leader */
 
 	const struct kind *kind; /* set by inv_report_member(), as is `server` if the file names it */
 	const char *server;      /* the address that was asked, or NULL */

@@ -58,7 +58,7 @@ struct kind {
 	bool own_tables;
 	/* a member that is not in sync yet already votes, or takes new writes */
 	bool lagging_votes;
-	/* reads the outputs of `ask`, if the keys under `member` can't describe them; or NULL */
+	/* reads what the keys under `member` can't describe in the outputs of `ask`; or NULL */
 	void (*read_answers)(struct reader *r, const struct live_answer *answers, size_t n);
 	/* raised if exports lack the answer of a member about itself; or NULL */
 	const struct doubt_form *unasked;

@@ -37,7 +37,7 @@ struct table_column {
 };
 
 #define MAX_COLUMNS 20
-#define MAX_READ_CELLS 15
+#define MAX_READ_CELLS 16
 
 enum row_filling {
 	FILLING_UNKNOWN,

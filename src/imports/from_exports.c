@@ -197,11 +197,12 @@ static void save_members_seen(const struct inventory *inv, struct imported *ret)
 
 	ret->members_seen = arena_alloc(a, (inv->machines.len + 1) * sizeof(*ret->members_seen));
 	VEC_EACH(m, &inv->machines) {
-		if ((!m->lag && !m->contact) || m->domain == NOTHING)
+		if ((!m->lag && !m->fault && !m->contact) || m->domain == NOTHING)
 			continue;
 		ret->members_seen[ret->nmembers_seen++] = (struct imported_member){
 			.domain = arena_strdup(a, inv->domains.at[m->domain].reference),
 			.lag = m->lag ? arena_strdup(a, m->lag) : NULL,
+			.fault = m->fault,
 			.contact = m->contact ? arena_strdup(a, m->contact) : NULL,
 			.is_unasked = m->is_unasked,
 		};

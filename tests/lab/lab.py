@@ -6,6 +6,7 @@
     lab.py [--random COUNT] [--seed SEED] forecast FILE...
     lab.py [--yes] unseen [SYSTEM...]
     lab.py [--yes] [--current] [--save] connect [SYSTEM...]
+    lab.py [--yes] [--current] idle [SYSTEM...]
     lab.py [--yes] [--current] [--rounds COUNT] [--seed SEED] [--hosts addresses] restart [SYSTEM...]
     lab.py [--yes] recover [SYSTEM...]
     lab.py [--yes] [--save] play kubernetes [CASE...]
@@ -30,6 +31,7 @@ from typing import Any
 import yaml
 
 import connect
+import idle
 import judge
 import packages
 import random_actions
@@ -212,6 +214,22 @@ def read_all(options: argparse.Namespace) -> None:
     with ThreadPoolExecutor(options.parallel or 1) as pool:
         wrong = [text for texts in pool.map(lambda cluster: read(cluster, options.save), clusters) for text in texts]
     sys.exit('\n'.join(wrong) or 0)
+
+
+def ask_idle_clusters(options: argparse.Namespace) -> None:
+    clusters = [cluster for cluster in find(options.system[1:]).values() if cluster.export in idle.FAULTS]
+    if not clusters:
+        sys.exit(f'That system has no positions to compare. These do: {", ".join(idle.FAULTS)}.')
+    packages.install(clusters, options.yes)
+    end_at_once()
+    passed = []
+    for cluster in clusters:
+        logs = f'{LOGS}/idle/{cluster.export}'
+        [said, *_] = run_apart('idle.py', logs, open_placement(f'{HERE}/scenarios/{cluster.example}').path)
+        facts = ', '.join(f'{key}: {value}' for key, value in said.items())
+        print(f'{cluster.export} {packages.version(cluster.package)}: {facts}; see {os.path.relpath(logs)}/play.log', flush=True)
+        passed.append(said.get('agrees'))
+    sys.exit(not all(passed))
 
 
 def restart(cluster: type[Cluster], seed: int, options: argparse.Namespace) -> bool:
@@ -419,7 +437,7 @@ def play_one(path: str, name: str, yes: bool) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description='Plays failures on real clusters, and compares each step with the program.')
-    parser.add_argument('system', nargs='*', help='such as etcd or redis (default: all); or "play FILE [SCENARIO | ACTIONS]", or "connect [SYSTEM...]", or "restart [SYSTEM...]", or "recover [SYSTEM...]", or "forecast FILE...", or "unseen [SYSTEM...]"')
+    parser.add_argument('system', nargs='*', help='such as etcd or redis (default: all); or "play FILE [SCENARIO | ACTIONS]", or "connect [SYSTEM...]", or "idle [SYSTEM...]", or "restart [SYSTEM...]", or "recover [SYSTEM...]", or "forecast FILE...", or "unseen [SYSTEM...]"')
     parser.add_argument('--yes', action='store_true', help='install missing packages without asking')
     parser.add_argument('--save', action='store_true', help='save the result for `faultline systems`')
     parser.add_argument('--random', type=int, default=2, metavar='COUNT', help='random scenarios for each file (default: 2)')
@@ -446,6 +464,8 @@ def main() -> None:
         play_unseen(options)
     elif options.system[:1] == ['connect']:
         read_all(options)
+    elif options.system[:1] == ['idle']:
+        ask_idle_clusters(options)
     elif options.system[:1] == ['restart']:
         restart_all(options)
     elif options.system[:1] == ['recover']:

@@ -115,10 +115,13 @@ def random_case(s: Source, seed: int) -> CommandTest:
     first = [dice.randint(5000, 5003) for _ in MEMBERS]
     second = [at + dice.choice((0, 1, 2, 40000)) for at in first]
     second[0] = max(second)     # nobody is ahead of the leader for long
+    pings = 56 if s is REDIS else 0
+    # It is asked a third time, and still lacks what the leader has.
+    stands_still = any(now <= before + pings and now < second[0] for before, now in zip(first, second))
     replies = *map(s.twice, MEMBERS, first, second), *s.lists
     return CommandTest({"name": f"own-{s.name}-random-{seed}", "why": f"positions {first}, then {second}",
                         "tools": [reply._asdict() for reply in replies],
-                        "run": s.run() + " --settled", "exit": int(min(second) < max(first))})
+                        "run": s.run() + " --settled", "exit": int(min(second) < max(first) or stands_still)})
 
 
 CASES = [random_case(source, seed) for source in (REDIS, GALERA, ZOOKEEPER, CONSUL, PATRONI, MONGODB, MYSQL, POSTGRES) for seed in range(4)]

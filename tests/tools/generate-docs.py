@@ -17,6 +17,7 @@ Without --accept, fails if a part is outdated. The parts:
     codes                 what `faultline explain` says about each code         (Markdown)
     command-reference     the help of each command                              (Markdown)
     common-options        the options that commands share                       (Markdown)
+    idle-sources          what it sees without writes                           (Markdown)
     live-sources          what `can --connect` verifies                         (Markdown)
     sources               what `faultline import` reads                         (Markdown)
     comparisons KIND      what real clusters did in new or in fitted scenarios  (Markdown)
@@ -552,15 +553,26 @@ def part_sources() -> Iterator[str]:
         yield "| %s | %s |" % (code(kind), about)
 
 
-def part_live_sources() -> Iterator[str]:
-    yield from ["| Source | Members that answer for themselves | Position | Without a position, it assumes that | Timeout | Script tested |",
-                "|---|---|---|---|---|---|"]
-    rows = []
+def live_sources() -> Iterator[Tuple[str, Dict[str, str]]]:
     for kind in re.findall(r"^  (\S+) +.+$", run("import"), flags=re.M):
         with open(f"src/exports/kinds/{kind}.yaml", encoding="utf-8") as file:
             text = file.read()
         verified = "".join(re.findall(r"^verifies:\n((?:  .*\n)+)", text, flags=re.M))
-        keys = dict(re.findall(r"^(trusts|timeout): (.*)", text, flags=re.M) + re.findall(r'(\w+): "?([^"\n]*)', verified))
+        yield kind, dict(re.findall(r"^(trusts|timeout): (.*)", text, flags=re.M) + re.findall(r'(\w+): "?([^"\n]*)', verified))
+
+
+def part_idle_sources() -> Iterator[str]:
+    yield from ["| Source | Signs that a member is not a spare | What they can miss |", "|---|---|---|"]
+    for kind, keys in sorted(live_sources()):
+        if "idle" in keys:
+            yield f"| {code(kind)} | {keys['idle']} | {keys.get('misses', '')} |"
+
+
+def part_live_sources() -> Iterator[str]:
+    yield from ["| Source | Members that answer for themselves | Position | Without a position, it assumes that | Timeout | Script tested |",
+                "|---|---|---|---|---|---|"]
+    rows = []
+    for kind, keys in live_sources():
         if "trusts" in keys:
             rows.append([code(kind), keys.get("members", "none"), keys.get("position", "none"), keys["trusts"],
                          keys["timeout"] + " s" if "timeout" in keys else "", keys.get("restarted", "no")])
@@ -633,7 +645,7 @@ def part_limits() -> Iterator[str]:
 
 
 PARTS: Dict[str, Callable[..., Iterator[str]]] = {"codes": part_codes, "command-reference": part_command_reference,
-         "common-options": part_common_options, "live-sources": part_live_sources,
+         "common-options": part_common_options, "live-sources": part_live_sources, "idle-sources": part_idle_sources,
          "sources": part_sources, "synopsis": part_synopsis, "commands": part_commands, "tables": part_tables, "page": page,
          "comparisons": part_comparisons, "keys": part_keys, "limits": part_limits,
          "systems": part_systems, "differences": part_differences, "lab-coverage": part_lab_coverage,

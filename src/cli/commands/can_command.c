@@ -168,7 +168,8 @@ static void list_seen_members(const struct command_input *s, seen_list *ret)
 
 		if (resolve_place(s->model, m->domain, strlen(m->domain), &machine, NULL, 0, NULL) ==
 		    RESOLVE_OK)
-			vec_push(ret, (struct seen_member){machine, m->lag, m->contact, m->is_unasked});
+			vec_push(ret,
+			         (struct seen_member){machine, m->lag, m->fault, m->contact, m->is_unasked});
 	}
 }
 

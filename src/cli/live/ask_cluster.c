@@ -10,19 +10,6 @@
 #include "cli/read_files_p.h"
 #include "imports/from_exports.h"
 
-/* Imports the outputs only for their names and positions. The final import reports errors. */
-static void import_sample(const struct options *set, const word_list *paths, struct exports *e)
-{
-	VEC_EACH(path, paths) {
-		struct source file;
-		struct read_error error;
-
-		if (read_input_file(set, *path, &file, &error))
-			exports_read(e, &file, file.name, false);
-	}
-	inventory_finish(&e->inv);
-}
-
 /* Lists the words of the question that are servers in --connect, or their hosts. */
 static void list_asked_hosts(const struct invocation *in, struct connection *c, word_list *ret)
 {
@@ -43,30 +30,75 @@ static void read_answers(struct live_cluster *live, const struct import_poller *
 	live->outputs.answers = import_poller_answers(l, a, &live->outputs.nanswers);
 }
 
-/*
- * Imports the first outputs, and again if only a lookup shows whose answers they are. If other
- * commands took long meanwhile, it asks anew: even a slow member reaches an old position.
- */
-static void take_first_sample(const struct options *set, struct import_poller *l,
-                              const word_list *paths, struct exports *e)
+/* The imports before the one that answers the question. Each is compared with the one before. */
+struct samples {
+	const struct options *set;
+	struct import_poller *poller;
+	const word_list *paths;
+	struct exports all[4];
+	size_t n;
+};
+
+static void samples_release(struct samples *s)
 {
-	import_sample(set, paths, e);
-	look_up_unknown_hosts(set->live->connection, &e->inv, &set->live->outputs);
-	if (import_poller_has_old_positions(l)) {
-		import_poller_sample_again(l);
-		read_answers(set->live, l);
-	} else if (!set->live->outputs.nlookups) {
-		return;
+	ARRAY_EACH(e, s->all, s->n)
+		exports_end(e);
+}
+
+/* Imports the outputs only for their names and positions. The final import reports errors. */
+static struct inventory *import_sample(struct samples *s)
+{
+	struct exports *e = &s->all[s->n++];
+
+	begin_exports(e, s->set);
+	VEC_EACH(path, s->paths) {
+		struct source file;
+		struct read_error error;
+
+		if (read_input_file(s->set, *path, &file, &error))
+			exports_read(e, &file, file.name, false);
 	}
-	exports_end(e);
-	begin_exports(e, set);
-	import_sample(set, paths, e);
+	inventory_finish(&e->inv);
+	return &e->inv;
+}
+
+static void ask_again(struct samples *s, double watch)
+{
+	import_poller_sample_again(s->poller, watch);
+	read_answers(s->set->live, s->poller);
+	s->set->live->outputs.earlier_sample = &s->all[s->n - 1].inv;
+}
+
+/* Imports the first outputs, and again if only a lookup shows whose answers they are. */
+static void take_first_sample(struct samples *s)
+{
+	struct live_cluster *live = s->set->live;
+
+	look_up_unknown_hosts(live->connection, import_sample(s), &live->outputs);
+	if (live->outputs.nlookups)
+		import_sample(s);
+}
+
+/* Asks the members until their answers show whether they keep up. */
+static void watch_members(struct samples *s)
+{
+	/* if other commands took long meanwhile, even a slow member has reached these */
+	if (import_poller_has_old_positions(s->poller)) {
+		ask_again(s, 0);
+		import_sample(s);
+	}
+	ask_again(s, 0);
+	const struct inventory *now = import_sample(s);
+
+	if (now->has_standstill || !import_poller_has_watched(s->poller, now->idle_watch))
+		ask_again(s, now->idle_watch);
 }
 
 static int answer_for_outputs(struct invocation in, struct connection *c, struct import_poller *l)
 {
 	CLEANUP(vec_release) word_list words = {0}, hosts = {0};
-	CLEANUP(exports_end) struct exports first;
+	CLEANUP(samples_release)
+	struct samples samples = {.set = &in.set, .poller = l, .paths = &words};
 	struct live_cluster live = {
 		.outputs.kind = c->kind,
 		.connection = c,
@@ -80,15 +112,11 @@ static int answer_for_outputs(struct invocation in, struct connection *c, struct
 	import_poller_set_options(l, &in.set);
 	import_poller_add_outputs(l, &words);
 	read_answers(&live, l);
-	begin_exports(&first, &in.set);
 	list_asked_hosts(&in, c, &hosts);
 	if (hosts.len || live.outputs.nanswers || import_poller_has_positions(l))
-		take_first_sample(&in.set, l, &words, &first);
-	if (import_poller_has_positions(l)) {
-		import_poller_sample_again(l);
-		read_answers(&live, l);
-		live.outputs.first_sample = &first.inv;
-	}
+		take_first_sample(&samples);
+	if (import_poller_has_positions(l))
+		watch_members(&samples);
 	live.outputs.hosts = hosts.at;
 	live.outputs.nhosts = hosts.len;
 	ARRAY_EACH(word, in.words, in.nbefore)

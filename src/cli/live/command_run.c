@@ -110,8 +110,12 @@ static void try_next_variant(struct command_run *run, const struct poll_round *r
 		sb_add(&run->why, why);
 		run->is_missing = missing;
 	}
-	/* a question goes to a server that works, so another one would fail in the same way */
-	const bool is_final = run->command->failure_rule == IS_QUESTION && !missing;
+	/*
+	 * A question goes to a server that works, so another one would fail in the same way. Only a
+	 * member that refuses it can still answer one that needs fewer privileges.
+	 */
+	const bool may_ask_less = run->command->is_for_each && run->was_refused;
+	const bool is_final = run->command->failure_rule == IS_QUESTION && !missing && !may_ask_less;
 
 	while (!is_final && choose_variant(run, missing)) {
 		if (start_variant(run, round))

@@ -598,20 +598,30 @@ bool import_poller_has_old_positions(const struct import_poller *l)
 	return false;
 }
 
-/* A tool takes about as long each time, so it is the starts that are a moment apart. */
-static void wait_for_next_sample(const struct import_poller *l)
+bool import_poller_has_watched(const struct import_poller *l, double watch)
 {
+	ARRAY_EACH(o, l->outputs, l->options.nruns)
+		if (has_positions(o) && o->run.variant_start < l->round_start + watch)
+			return false;
+	return true;
+}
+
+/* A tool takes about as long each time, so it is the starts that are a moment apart. */
+static void wait_for_next_sample(const struct import_poller *l, double watch)
+{
+	while (monotonic_now() < l->round_start + watch)
+		sleep_briefly();
 	ARRAY_EACH(o, l->outputs, l->options.nruns)
 		while (has_positions(o) && monotonic_now() < o->run.variant_start + A_MOMENT)
 			sleep_briefly();
 }
 
 /* This continues the first round, so a server that was silent then stays so. */
-void import_poller_sample_again(struct import_poller *l)
+void import_poller_sample_again(struct import_poller *l, double watch)
 {
 	CLEANUP(sb_release) struct strbuf trouble = {0};
 
-	wait_for_next_sample(l);
+	wait_for_next_sample(l, watch);
 	sb_clear(&l->failure);
 	for (size_t i = 0; i < l->options.nruns; i++)
 		l->outputs[i].is_due = has_positions(&l->outputs[i]);

@@ -43,8 +43,10 @@ int import_poller_begin(struct import_poller **ret, const struct import_poller_o
 bool import_poller_has_positions(const struct import_poller *l);
 /* Returns whether one of these outputs is more than a second old. */
 bool import_poller_has_old_positions(const struct import_poller *l);
-/* Runs these commands again, a second after their last start, and waits for them. */
-void import_poller_sample_again(struct import_poller *l);
+/* Returns whether these commands last started `watch` seconds or more after the first round. */
+bool import_poller_has_watched(const struct import_poller *l, double watch);
+/* Runs them again, that late and at least a second after their last start, and waits for them. */
+void import_poller_sample_again(struct import_poller *l, double watch);
 /* Returns the answers to the questions. They belong to the arena. */
 const struct live_answer *import_poller_answers(const struct import_poller *l, struct arena *a,
                                                 size_t *ret_n);

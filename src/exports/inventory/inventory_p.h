@@ -44,6 +44,10 @@ struct shared_link { uint32_t next, shared; bool feeds; };
 struct found_dependency { const struct kind *kind; const char *service, *mode; };
 struct member_view { struct slice self; uint64_t state; struct src_pos pos; };
 struct needed_store { const struct kind *kind; struct src_pos pos; };
+struct log_sample { /* what a member said about its log */
+	uint64_t end;
+	bool has_advanced; /* between any two samples so far */
+};
 struct unplaced_disk { /* see inv_add_disk() */
 	const char *name, *address;
 	struct src_pos pos;
@@ -101,8 +105,8 @@ struct inventory_work {
 	VEC(struct server_answer) answers;
 	VEC(struct member_view) views;
 	VEC(struct member_report) reports;
-	/* where members said that their logs end, for live_outputs.first_sample */
-	number_list samples;
+	/* for live_outputs.earlier_sample */
+	VEC(struct log_sample) samples;
 	struct table sample_index;
 	/* how often exports named a machine, except for replicas, or a shard that was unavailable */
 	uint64_t mentions;
@@ -116,7 +120,7 @@ static inline bool is_topology(const struct inventory_work *w, uint16_t source)
 /* Returns whether members were asked twice. */
 static inline bool has_two_samples(const struct inventory *inv)
 {
-	return inv->options.live && inv->options.live->first_sample;
+	return inv->options.live && inv->options.live->earlier_sample;
 }
 
 /* Returns the label of a machine for a level, or NULL. */

@@ -33,6 +33,7 @@ static void hand_over(struct reader *r, uint32_t machine, uint32_t heir)
 	to->up_for |= from->up_for;
 	to->host = to->host ? to->host : from->host;
 	to->lag = to->lag ? to->lag : from->lag;
+	to->fault = to->fault ? to->fault : from->fault;
 	to->list = to->list ? to->list : from->list;
 	from->flags = FOUND_MERGED | FOUND_FORGOTTEN;
 	from->host = NULL;

@@ -268,10 +268,10 @@ static void read_live_answers(struct inventory *inv)
 
 	if (!live || !reader_of_kind(inv, live->kind, &r))
 		return;
-	if (r.kind->read_answers) {
+	if (r.kind->read_answers)
 		r.kind->read_answers(&r, live->answers, live->nanswers);
+	if (!kind_subtext(&r, "member", "ready"))
 		return;
-	}
 	ARRAY_EACH(answer, live->answers, live->nanswers) {
 		if (answer->text)
 			read_member_answer(&r, answer->server, slice_of(answer->text));
@@ -327,53 +327,5 @@ void keep_unnoticed_votes(struct inventory *inv)
 			if (text_of_kind(kind, "member", "loses_vote") && reader_of_kind(inv, kind, &r))
 				inv_set_parameter(&r, service, "electorate", slice_of("configured"));
 		}
-	}
-}
-
-/* ---- what is taken on trust ---- */
-
-static bool lacks_position(const struct inventory *inv, size_t shard)
-{
-	for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
-		const struct found_replica *replica = &inv->replicas.at[i];
-
-		if (replica->has_position || replica->lagging || replica->role == ROLE_ARBITER)
-			continue;
-		if (!starts_down(&inv->machines.at[replica->machine]))
-			return true;
-	}
-	return false;
-}
-
-static bool has_unasked_arbiter(const struct inventory *inv)
-{
-	VEC_EACH(replica, &inv->replicas) {
-		const struct found_machine *m = &inv->machines.at[replica->machine];
-
-		if (replica->role == ROLE_ARBITER && !m->contact && !starts_down(m))
-			return true;
-	}
-	return false;
-}
-
-void list_trusted_facts(struct inventory *inv)
-{
-	uint32_t done = 0;
-
-	if (inv->options.live && has_unasked_arbiter(inv))
-		vec_push(&inv->trusted, "arbiters are up, as the other members say");
-	gather_replicas(inv);
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		const struct read_output *o = &inv->work->sources.at[inv->shards.at[g].source];
-
-		if ((done & o->kind_bit) || is_coordinator(inv, inv->shards.at[g].service))
-			continue;
-		if (!lacks_position(inv, g))
-			continue;
-		const char *fact = text_of_kind(o->kind->name, "trusts", NULL);
-
-		done |= o->kind_bit;
-		if (fact)
-			vec_push(&inv->trusted, fact);
 	}
 }

@@ -4,6 +4,9 @@
  * A member that was asked twice has caught up if it has now applied what the most advanced member
  * had the first time. That holds for any rate and size of writes. A single sample, such as a saved
  * export, proves less, so there a member may lack the `tolerance` of its kind.
+ *
+ * On an idle cluster, a member that is cut off or paused has the same position as the others. So
+ * its state and its last contact with the leader count, too.
  */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -12,12 +15,14 @@
 #include "exports/inventory/inventory_p.h"
 #include "exports/member_reports_p.h"
 
-/* The keys under `log` of a kind. */
+/* The keys under `log` and `idle` of a kind. */
 struct log_rules {
 	const char *unit;
 	uint64_t tolerance;
 	uint64_t drift;  /* the tolerance toward a member whose position was read later */
 	bool has_epochs; /* in the upper 32 bits; the lower ones begin again in each */
+	uint64_t pings;  /* how far a position can move between two samples without a write */
+	double silence;  /* seconds without contact after which a member is cut off; or 0 */
 };
 
 /* A replica with one report about it. */
@@ -43,7 +48,12 @@ static uint64_t limit_of_kind(const struct kind *kind, const char *key)
 
 static struct log_rules rules_of_kind(const struct kind *kind)
 {
+	const char *silence = text_of_kind(kind->name, "idle", "silence");
+	const char *pings = text_of_kind(kind->name, "idle", "pings");
+
 	return (struct log_rules){
+		.silence = silence ? strtod(silence, NULL) : 0,
+		.pings = pings ? strtoull(pings, NULL, 10) : 0,
 		.unit = text_of_kind(kind->name, "log", "unit"),
 		.tolerance = limit_of_kind(kind, "tolerance"),
 		.drift = limit_of_kind(kind, "drift"),
@@ -114,22 +124,46 @@ static uint64_t key_of_sample(const struct compared_log *log, const struct found
 	return hash_text(key, inv->machines.at[replica->machine].name);
 }
 
+/* Returns what a member said in the earlier sample, or else what it says now. */
+static struct log_sample earlier_sample(const struct compared_log *log,
+                                        const struct reported_replica *one)
+{
+	const struct log_position *now = &one->report->position;
+
+	if (has_two_samples(log->inv)) {
+		const struct inventory_work *w = log->inv->options.live->earlier_sample->work;
+
+		TABLE_EACH(at, &w->sample_index, key_of_sample(log, one->replica))
+			return w->samples.at[table_value(&w->sample_index, at)];
+	}
+	return (struct log_sample){.end = end_of_log(now)};
+}
+
+static uint64_t earlier_end(const struct compared_log *log, const struct reported_replica *one)
+{
+	return earlier_sample(log, one).end;
+}
+
+/* A member advances if it applies something that it hadn't received before. */
 static void keep_sample(const struct compared_log *log, const struct reported_replica *one)
 {
 	struct inventory_work *w = log->inv->work;
+	const struct log_position *now = &one->report->position;
+	const struct log_sample earlier = earlier_sample(log, one);
+	const bool has_advanced = earlier.has_advanced || now->applied > earlier.end + log->rules.pings;
 
+	one->replica->is_idle = !has_advanced && !is_only_voter(log, one->replica);
 	table_add(&w->sample_index, key_of_sample(log, one->replica), (uint32_t)w->samples.len);
-	vec_push(&w->samples, end_of_log(&one->report->position));
+	vec_push(&w->samples, (struct log_sample){end_of_log(now), has_advanced});
 }
 
-/* Returns where the log of a member ended in the first sample, or else where it ends now. */
-static uint64_t earlier_end(const struct compared_log *log, const struct reported_replica *one)
+static uint64_t furthest_end(const struct reported_replica *all, size_t n)
 {
-	const struct inventory_work *w = log->inv->options.live->first_sample->work;
+	uint64_t end = 0;
 
-	TABLE_EACH(at, &w->sample_index, key_of_sample(log, one->replica))
-		return w->samples.at[table_value(&w->sample_index, at)];
-	return end_of_log(&one->report->position);
+	ARRAY_EACH(one, all, n)
+		end = MAX(end, end_of_log(&one->report->position));
+	return end;
 }
 
 /* Returns whether one log has grown much more than another, so that one of them isn't in step. */
@@ -147,7 +181,7 @@ static bool grow_apart(const struct compared_log *log, const struct reported_rep
 	return most - least > log->rules.tolerance && least < most / 2;
 }
 
-static void compare_with_first_sample(const struct compared_log *log)
+static void compare_with_earlier_sample(const struct compared_log *log)
 {
 	const struct reported_replica *ahead = log->twice.at;
 
@@ -160,6 +194,23 @@ static void compare_with_first_sample(const struct compared_log *log)
 
 		if (lag && (!p->has_own_origin || grow_apart(log, one, ahead)))
 			mark_behind(log, one->replica, lag);
+	}
+}
+
+/* Records whether one more sample could show that a member which seems current isn't. */
+static void find_unproven_members(const struct compared_log *log)
+{
+	struct inventory *inv = log->inv;
+	const uint64_t end = furthest_end(log->twice.at, log->twice.len);
+
+	VEC_EACH(one, &log->twice) {
+		const struct log_position *p = &one->report->position;
+
+		if (one->replica->lagging || !one->replica->is_idle)
+			continue;
+		inv->idle_watch = MAX(inv->idle_watch, log->rules.silence);
+		if (!p->has_own_origin && lag_behind(&log->rules, p->applied, end))
+			inv->has_standstill = true;
 	}
 }
 
@@ -176,15 +227,6 @@ static int compare_times(const void *a, const void *b)
 	if (x->time != y->time)
 		return x->time < y->time ? -1 : 1;
 	return (end_of_log(x) < end_of_log(y)) - (end_of_log(x) > end_of_log(y));
-}
-
-static uint64_t furthest_end(const struct reported_replica *all, size_t n)
-{
-	uint64_t end = 0;
-
-	ARRAY_EACH(one, all, n)
-		end = MAX(end, end_of_log(&one->report->position));
-	return end;
 }
 
 /*
@@ -224,6 +266,65 @@ static void compare_with_tolerance(struct compared_log *log)
 		compare_in_sample(log, log->once.at + first, i - first, end_in_any);
 		first = i;
 	}
+}
+
+/* ---- members that don't replicate ---- */
+
+static bool is_leader_up(const struct compared_log *log)
+{
+	const struct inventory *inv = log->inv;
+	const uint32_t end = end_of_replicas(inv, (size_t)(log->shard - inv->shards.at));
+
+	for (uint32_t i = log->shard->first; i < end; i++) {
+		const struct found_replica *replica = &inv->replicas.at[i];
+
+		if (replica->rank == 0 && !starts_down(&inv->machines.at[replica->machine]))
+			return true;
+	}
+	return false;
+}
+
+static void apply_state(const struct compared_log *log, struct found_replica *replica,
+                        enum member_state state)
+{
+	struct found_machine *m = &log->inv->machines.at[replica->machine];
+
+	switch (state) {
+	case REPORT_SYNCING:
+		break;
+	case REPORT_CUT_OFF:
+		/* an export from the middle of a failover must still show how that ends */
+		if (!log->inv->options.live && !is_leader_up(log))
+			return;
+		m->fault = "has lost its replication link";
+		break;
+	case REPORT_PAUSED:
+		m->fault = "has stopped applying writes";
+		break;
+	case REPORT_LOCKED:
+		m->fault = "is locked against writes";
+		break;
+	default:
+		return;
+	}
+	replica->lagging = true;
+	replica->stalls = true;
+}
+
+/* The latest contact counts, because a leader can still list an old connection of the member. */
+static void check_last_contact(const struct compared_log *log, const reported_list *of_replica)
+{
+	const struct reported_replica *latest = NULL;
+
+	VEC_EACH(one, of_replica)
+		if (one->report->has_silence && (!latest || one->report->silence < latest->report->silence))
+			latest = one;
+	if (!latest)
+		return;
+	latest->replica->shows_link = true;
+	if (!latest->replica->lagging &&
+	    duration_seconds(latest->report->silence) >= log->rules.silence)
+		apply_state(log, latest->replica, REPORT_CUT_OFF);
 }
 
 /* ---- the reports about each replica ---- */
@@ -269,8 +370,11 @@ static void add_reports(struct compared_log *log, const reported_list *of_replic
 		const bool is_comparable = report->position.is_known && !report->position.has_own_origin;
 
 		one->replica->has_position |= is_comparable || is_delayed;
-		if (report->state == REPORT_SYNCING)
-			one->replica->lagging = one->replica->stalls = true;
+		one->replica->shows_pause |= report->shows_pause;
+		if (!is_delayed || report->state != REPORT_PAUSED)
+			apply_state(log, one->replica, report->state);
+		if (report->leads && one->replica->role == ROLE_STANDBY) /* it follows nobody */
+			apply_state(log, one->replica, REPORT_CUT_OFF);
 		if (report->state != REPORT_READY || is_delayed)
 			continue;
 		if (report->is_own && report->position.is_known)
@@ -313,8 +417,10 @@ void compare_positions(struct inventory *inv)
 			vec_clear(&of_replica);
 			list_reports(&log, &index, &inv->replicas.at[i], &of_replica);
 			add_reports(&log, &of_replica);
+			check_last_contact(&log, &of_replica);
 		}
-		compare_with_first_sample(&log);
+		compare_with_earlier_sample(&log);
+		find_unproven_members(&log);
 		compare_with_tolerance(&log);
 	}
 	free_all(log.twice.at, log.once.at);

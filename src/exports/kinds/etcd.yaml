@@ -39,10 +39,15 @@ log:
   tolerance: 250
   drift: 1000
 trusts: the members of etcd have caught up
+idle:
+  silence: 2   # a follower gives up its leader after one to two election timeouts
+  link: idle etcd members can reach the leader; a cut shows after two election timeouts
 verifies:
   restarted: "yes"
   members: all, with endpoint status --cluster
   position: raftAppliedIndex
+  idle: no leader
+  misses: a new cut, if the election timeout is above its default of 1 s
 how: |
   etcdctl member list -w json > members.json
   etcdctl endpoint status --cluster -w json > status.json 2>&1

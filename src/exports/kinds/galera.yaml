@@ -40,16 +40,21 @@ member:
   loses_vote: "yes"
   name: wsrep_node_name
   ready: "wsrep_local_state_comment=synced wsrep_cluster_status=primary wsrep_ready=on"
+  linked: wsrep_evs_state=operational
   applied: wsrep_last_committed
 log:
   unit: transaction|transactions
   tolerance: 250
   drift: 1000
 trusts: the members are Synced
+idle:
+  link: idle members can reach each other; a cut shows after evs.suspect_timeout
 verifies:
   restarted: "yes"
   members: each named host, which must be Synced
   position: wsrep_last_committed
+  idle: desynced, not in the primary component, or forming a new one
+  misses: a cut in the last 5 s (evs.suspect_timeout)
 how: |
   mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members' > members.txt
   mariadb -e "SHOW STATUS LIKE 'wsrep%'" > status.txt

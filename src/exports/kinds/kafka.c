@@ -385,13 +385,37 @@ static void add_follower(struct quorum *q, const struct last_fetch *fetch, uint6
 }
 
 /*
+ * Brokers copy the controllers' log, which grows even while the cluster is idle. One with a new
+ * disk has a second row for a while.
+ */
+static void report_cut_off_brokers(struct reader *r, const struct last_fetch *observers, size_t n,
+                                   uint64_t now)
+{
+	CLEANUP(table_release) struct table current = {0};
+
+	ARRAY_EACH(fetch, observers, n)
+		if (!is_far_behind(r, fetch, now))
+			table_add(&current, slice_hash(fetch->id), 0);
+	ARRAY_EACH(fetch, observers, n) {
+		struct member_report report = {.state = REPORT_CUT_OFF};
+		uint64_t id;
+
+		if (table_first(&current, slice_hash(fetch->id)) != TABLE_END ||
+		    !slice_uint(fetch->id, &id))
+			continue;
+		report.machine = machine_named(r->inv, inv_numbered_name(r, id));
+		inv_report_member(r, report);
+	}
+}
+
+/*
  * Reads the table of --replication, with the columns "NodeId DirectoryId LogEndOffset ... Status".
  * Observers are brokers, which don't vote.
  */
 static void read_quorum_replication(struct quorum *q)
 {
 	struct text_lines lines = lines_of(q->r->text);
-	CLEANUP(vec_release) VEC(struct last_fetch) followers = {0};
+	CLEANUP(vec_release) VEC(struct last_fetch) followers = {0}, observers = {0};
 	uint64_t now = 0;
 
 	while (lines_next(&lines)) {
@@ -403,8 +427,10 @@ static void read_quorum_replication(struct quorum *q)
 		struct slice status = read_replication_cells(rest, &directory, &fetch);
 		if (slice_uint(fetch.time, &ms) && ms > now)
 			now = ms;
-		if (slice_is(status, "Observer"))
+		if (slice_is(status, "Observer")) {
+			vec_push(&observers, fetch);
 			continue;
+		}
 		notice_directory(q, directory);
 		if (slice_is(status, "Follower")) {
 			vec_push(&followers, fetch);
@@ -419,6 +445,8 @@ static void read_quorum_replication(struct quorum *q)
 		inv_mark_unavailable(q->r, q->shard, MAJORITY);
 	VEC_EACH(fetch, &followers)
 		add_follower(q, fetch, now);
+	if (q->r->inv->options.live)
+		report_cut_off_brokers(q->r, observers.at, observers.len, now);
 	inv_call_at_end(q->r, finish_quorum_replication);
 }
 

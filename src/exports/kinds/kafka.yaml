@@ -62,10 +62,14 @@ log:
   unit: bytes
   tolerance: 1048576   # replica.fetch.max.bytes
 trusts: in-sync replicas have caught up, although Kafka lets them lag for 30 s
+idle:
+  link: followers of idle partitions can reach their leaders
 verifies:
   restarted: "yes"
   members: all, with kafka-broker-api-versions.sh
   position: the size of each replica; only its growth after retention or compaction
+  idle: more than 2 s behind the controller's log
+  misses: a cut only between brokers, however old
 how: |
   kafka-topics.sh --bootstrap-server HOST:9092 --describe > topics.txt
   kafka-broker-api-versions.sh --bootstrap-server HOST:9092 > brokers.txt

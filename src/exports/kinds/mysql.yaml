@@ -34,7 +34,9 @@ local_port: "--protocol=TCP"
 timeout: 5
 ask:
   mysql: |
-    mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied" > state-HOST.txt
+    mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied, (SELECT SUM(MEMBER_STATE = 'UNREACHABLE') * 2 < COUNT(*) FROM performance_schema.replication_group_members) AS majority, (SELECT SERVICE_STATE FROM performance_schema.replication_applier_status WHERE CHANNEL_NAME = 'group_replication_applier') AS applier, (SELECT COUNT(*) FROM performance_schema.metadata_locks WHERE OBJECT_TYPE = 'GLOBAL' AND LOCK_TYPE = 'SHARED') AS read_locks" > state-HOST.txt
+instead:   # for a user who may only read the members
+  state-HOST.txt: mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied, (SELECT SUM(MEMBER_STATE = 'UNREACHABLE') * 2 < COUNT(*) FROM performance_schema.replication_group_members) AS majority"
 twice: state-HOST.txt
 member:
   each: "yes"
@@ -42,13 +44,21 @@ member:
   port: 3306
   name: id
   ready: state=online
+  linked: majority=1
+  applying: applier=on
+  unlocked: read_locks=0
   applied: applied
 log:
   unit: transaction|transactions
 trusts: members that are ONLINE have applied their queues
+idle:
+  link: idle members can reach each other; a cut shows after 5 s
+  pause: no idle member is locked, or has stopped its applier
 verifies:
   members: each named host, which must be ONLINE
   position: the group's part of gtid_executed
+  idle: no majority, a stopped applier, or a global read lock
+  misses: a cut in the last 5 s
 how: |
   mysql -e 'SELECT * FROM performance_schema.replication_group_members' > members.txt
   faultline import members.txt -o cluster.yaml

@@ -9,6 +9,7 @@
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
+#include "exports/text/natural_order_p.h"
 #include "exports/text_table_p.h"
 
 struct patroni_member {
@@ -116,16 +117,51 @@ static const struct doubt_form stale_list = {
 	.message = "",
 };
 
+struct own_status {
+	struct slice state, role, version, replication, paused;
+	struct slice last_seen; /* when it has reached the consensus store */
+	bool has_no_leader, is_failsafe;
+};
+
+/* Since 3.0.4, a whole answer only lacks `replication_state` if the standby receives nothing. */
+static bool lacks_stream(const struct reader *r, const struct own_status *s)
+{
+	if (s->replication.len)
+		return !slice_is(s->replication, "streaming");
+	if (!s->last_seen.len || !s->version.len)
+		return false;
+	return natural_order(arena_strndup(&r->inv->arena, s->version.at, s->version.len), "3.0.4") >=
+	       0;
+}
+
+static enum member_state state_of_member(const struct reader *r, const struct own_status *s)
+{
+	if (!slice_is(s->state, "running"))
+		return REPORT_DOWN;
+	if (slice_is(s->role, "replica") &&
+	    (lacks_stream(r, s) || (s->has_no_leader && !s->is_failsafe)))
+		return REPORT_CUT_OFF;
+	return slice_is(s->paused, "true") ? REPORT_PAUSED : REPORT_READY;
+}
+
 /* A standby replays all that it has received before a promotion. Before 3.1, there is no name. */
 static void read_own_answer(struct reader *r)
 {
 	struct member_report report = {.machine = NOTHING, .is_own = true};
-	struct slice state = {0}, end = {0}, replayed = {0};
+	struct slice end = {0}, replayed = {0};
+	struct own_status s = {0};
 
-	read_json(r, NULL, {"state", .text = &state}, {"patroni.name", .text = &report.name},
+	read_json(r, NULL, {"state", .text = &s.state}, {"role", .text = &s.role},
+	          {"patroni.name", .text = &report.name}, {"patroni.version", .text = &s.version},
 	          {"xlog.location", .text = &end}, {"xlog.received_location", .text = &end},
-	          {"xlog.replayed_location", .text = &replayed});
-	report.state = slice_is(state, "running") ? REPORT_READY : REPORT_DOWN;
+	          {"xlog.replayed_location", .text = &replayed}, {"xlog.paused", .text = &s.paused},
+	          {"replication_state", .text = &s.replication},
+	          {"dcs_last_seen", .text = &s.last_seen},
+	          {"cluster_unlocked", .flag = &s.has_no_leader},
+	          {"failsafe_mode_is_active", .flag = &s.is_failsafe});
+	report.state = state_of_member(r, &s);
+	report.leads = slice_is_any(s.role, "master|primary");
+	report.shows_pause = s.paused.len || !replayed.len; /* a primary replays nothing */
 	report.position = read_position(r, replayed, end);
 	report.position.sample = 0;
 	inv_lacks_states(r);

@@ -20,9 +20,10 @@ struct postgres_row {
 	struct slice name, address, host;    /* of a standby that follows it */
 	struct slice state, sync;
 	struct slice sent, replayed;         /* positions of that standby */
-	struct slice position, delay;        /* of the server itself */
+	struct slice position, delay, paused; /* of the server itself */
 	struct slice standby_names;          /* synchronous_standby_names of the server */
 	bool has_standby_names;              /* the query asked for them */
+	bool has_status;
 };
 
 /* A server of the cluster. */
@@ -61,8 +62,10 @@ enum postgres_cell {
 	SENDER_REPLAYED,
 	SERVER_POSITION,
 	SERVER_DELAY,
+	SERVER_PAUSED,
 	POSTGRES_CELLS
 };
+_Static_assert(POSTGRES_CELLS <= MAX_READ_CELLS, "a row must have room for all cells");
 
 #define REPLICATION_COLUMNS(name, sender, receiver) \
 	{ \
@@ -74,7 +77,7 @@ enum postgres_cell {
 			{{"synchronous_standby_names"}, NULL, CELL_WORDS}, \
 			{{"sent_lsn", "sent_location"}, NULL, 0}, \
 			{{"replay_lsn", "replay_location"}, NULL, 0}, {{"applied_lsn"}, NULL, 0}, \
-			{{"apply_delay"}, NULL, 0}, \
+			{{"apply_delay"}, NULL, 0}, {{"replay_paused", "pg_is_wal_replay_paused"}, NULL, 0}, \
 	}
 static const struct table_form replication_table = {
 	.ncells = POSTGRES_CELLS, .columns = REPLICATION_COLUMNS(CELL_WORDS, CELL_REQUIRED, 0),
@@ -118,6 +121,8 @@ static void read_replication(struct reader *r)
 			.replayed = cells[SENDER_REPLAYED],
 			.position = cells[SERVER_POSITION],
 			.delay = cells[SERVER_DELAY],
+			.paused = cells[SERVER_PAUSED],
+			.has_status = t.has[RECEIVER_STATUS],
 			.standby_names = cells[SERVER_STANDBY_NAMES],
 			.has_standby_names = t.has[SERVER_STANDBY_NAMES],
 		};
@@ -315,12 +320,27 @@ static bool is_delayed_standby(const struct postgres_server *s)
 	return !s->leads && s->own && s->own->delay.len && !slice_is(s->own->delay, "0");
 }
 
+/*
+ * A primary can still list a standby whose receiver has ended. An empty status only shows that to a
+ * user who may see the states of senders, too.
+ */
+static enum member_state own_state(const struct postgres_server *s)
+{
+	const bool is_listed = !s->leads && s->row && is_sender_state(s->row->state);
+
+	if (is_listed && s->own->has_status && !slice_is(s->own->status, "streaming"))
+		return REPORT_CUT_OFF;
+	return slice_is_any(s->own->paused, "t|true") ? REPORT_PAUSED : REPORT_READY;
+}
+
 static void report_positions(const struct postgres_server *s, uint32_t machine)
 {
 	if (s->own)
 		inv_report_member(s->own->r, (struct member_report){
 										 .machine = machine,
 										 .is_own = true,
+										 .state = own_state(s),
+										 .shows_pause = is_recovery(s->own->paused),
 										 .is_delayed = is_delayed_standby(s),
 										 .position = read_position(s->own->r, s->own->position,
 		                                                           (struct slice){0}),

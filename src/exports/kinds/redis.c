@@ -680,6 +680,43 @@ static void join_sentinel_rows(struct reader *r)
 			count_replicas(redis, row);
 }
 
+/* ---- INFO ---- */
+
+/*
+ * Reads "slave0:ip=10.0.0.2,port=6379,state=online,offset=14,lag=1". An idle replica hears from its
+ * primary only every 10 s, but acknowledges each second, so the primary notices a cut first.
+ */
+static void read_acknowledgment(struct reader *r, struct slice line)
+{
+	const struct slice host = slice_inside(line, ":ip=", ","),
+					   port = slice_inside(line, ",port=", ",");
+	uint64_t seconds;
+
+	if (!slice_find(line, ",state=online,") ||
+	    !slice_uint(slice_before(slice_after(line, ",lag="), ","), &seconds))
+		return;
+	const struct member_report report = {
+		.machine = NOTHING,
+		.name = slice_find(host, ":") ?
+	                inv_printf(r, "[%.*s]:%.*s", SLICE_ARGS(host), SLICE_ARGS(port)) :
+	                join_address(r, host, port),
+		.has_silence = true,
+		.silence = (duration)MIN(seconds, UINT32_MAX) * 1000000,
+	};
+
+	inv_report_member(r, report);
+}
+
+static void read_acknowledgments(struct reader *r, const struct live_answer *answers, size_t n)
+{
+	ARRAY_EACH(answer, answers, n) {
+		struct text_lines lines = lines_of(slice_of(answer->text ? answer->text : ""));
+
+		while (lines_next(&lines))
+			read_acknowledgment(r, slice_trim(lines.now));
+	}
+}
+
 static const struct export_shape redis_shapes[] = {
 	{.name = "nodes", .fits = is_cluster_node_line, .read = read_cluster_nodes},
 	{.name = "check", .fits = is_checked_node_line, .read = read_cluster_check,
@@ -694,4 +731,5 @@ static const struct export_shape redis_shapes[] = {
 	{.name = "replication", .marks = {"^connected_slaves:"}},
 	{.name = NULL},
 };
-const struct kind redis_kind = {.name = "redis", .shapes = redis_shapes};
+const struct kind redis_kind = {
+	.name = "redis", .shapes = redis_shapes, .read_answers = read_acknowledgments};

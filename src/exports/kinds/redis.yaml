@@ -63,16 +63,25 @@ member:
   each: "yes"
   port: 6379
   name: run_id
-  ready: "role=master|slave master_link_status=up master_sync_in_progress=0"
+  ready: "role=master|slave master_sync_in_progress=0"
+  leads: role=master
+  linked: master_link_status=up
   applied: slave_repl_offset master_repl_offset
 log:
   unit: bytes
   tolerance: 1048576
 trusts: the replicas have caught up
+idle:
+  silence: 3   # replicas acknowledge each second, and their lag is in whole seconds
+  pings: 56    # four PINGs, which pass CLIENT PAUSE WRITE
+  link: idle replicas can reach their primary; a cut shows after repl-timeout
+  pause: no idle replica is held by CLIENT PAUSE
 verifies:
   restarted: Cluster and Sentinel
   members: each named host, with INFO
   position: the replication offset
+  idle: link down, or no acknowledgment for 3 s
+  misses: CLIENT PAUSE on a replica
 how: |
   redis-cli -h HOST CLUSTER NODES > nodes.txt
   faultline import nodes.txt -o cluster.yaml

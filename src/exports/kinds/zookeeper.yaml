@@ -26,10 +26,14 @@ log:
   tolerance: 250
   epochs: "yes"
 trusts: the followers have caught up
+idle:
+  link: idle followers can reach the leader; a cut shows after syncLimit
 verifies:
   restarted: "yes"
   members: each named host, with srvr
   position: Zxid
+  idle: not serving
+  misses: a cut within syncLimit
 how: |
   curl -sS gopher://HOST:2181/_srvr > state-HOST.txt
   zkCli.sh -server HOST:2181 config > servers.txt

@@ -216,10 +216,7 @@ void add_can_advice(struct can_parts *c)
 	add_client_moves(c);
 
 	if (a->catching_up.len)
-		answer_line(&c->form, LABEL_FIRST, "wait until %s %s caught up",
-		            answer_list(&c->form, a->catching_up.at, a->catching_up.len, MOST_IN_PART,
-		                        sb_add_place),
-		            a->catching_up.len == 1 ? "has" : "have");
+		add_catching_up(c, a->catching_up.at, a->catching_up.len);
 	else if (a->returns.len)
 		add_return(c, a->returns.at->place);
 	else

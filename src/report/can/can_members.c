@@ -6,7 +6,7 @@
 #include "report/export_status.h"
 #include "words/doubt_words.h"
 
-enum { MOST_SHOWN = 3 };
+enum { MOST_SHOWN = 3, MOST_IN_ADVICE = 5 };
 
 /* Returns the doubt about the state of a machine that the step takes, or NULL. */
 static const struct doubt *find_state_doubt(const struct can_parts *c, place_id place)
@@ -80,11 +80,13 @@ static void add_behind(struct can_parts *c)
 	const size_t shown = c->report->detail == DETAIL_ALL || n <= MOST_SHOWN ? n : MOST_SHOWN - 1;
 
 	ARRAY_EACH(member, c->answer->absent.behind.at, shown) {
-		const char *lag = seen_member_at(c, member->machine).lag;
+		const struct seen_member seen = seen_member_at(c, member->machine);
 
-		if (lag)
+		if (seen.fault)
+			answer_line(&c->form, LABEL_BEHIND, "{place %u} %s", member->machine, seen.fault);
+		else if (seen.lag)
 			answer_line(&c->form, LABEL_BEHIND, "{place %u} lacks {text %s} of {service %u}",
-			            member->machine, lag, member->service);
+			            member->machine, seen.lag, member->service);
 		else
 			answer_line(&c->form, LABEL_BEHIND, "{place %u} is not in sync with {service %u}",
 			            member->machine, member->service);
@@ -93,10 +95,29 @@ static void add_behind(struct can_parts *c)
 		answer_line(&c->form, LABEL_BEHIND, "and %zu more", n - shown);
 }
 
+void add_catching_up(struct can_parts *c, const place_id *machines, size_t n)
+{
+	CLEANUP(vec_release) place_list faulty = {0}, late = {0};
+
+	ARRAY_EACH(machine, machines, n) {
+		place_list *list = seen_member_at(c, *machine).fault ? &faulty : &late;
+
+		vec_push(list, *machine);
+	}
+	if (faulty.len)
+		answer_line(&c->form, LABEL_FIRST, "get %s replicating again",
+		            answer_list(&c->form, faulty.at, faulty.len, MOST_IN_ADVICE, sb_add_place));
+	if (late.len)
+		answer_line(&c->form, LABEL_FIRST, "wait until %s %s caught up",
+		            answer_list(&c->form, late.at, late.len, MOST_IN_ADVICE, sb_add_place),
+		            late.len == 1 ? "has" : "have");
+}
+
 /* For --settled. The other lines name what is down and behind. */
 static void add_unsettled(struct can_parts *c)
 {
 	const struct absent_members *absent = &c->answer->absent;
+	CLEANUP(vec_release) place_list faulty = {0};
 
 	VEC_EACH(d, &absent->unknown)
 		answer_add_unknown(&c->form, *d);
@@ -104,7 +125,11 @@ static void add_unsettled(struct can_parts *c)
 		answer_line(
 			&c->form, LABEL_FIRST, "bring back %s",
 			answer_list(&c->form, absent->down.at, absent->down.len, MOST_SHOWN, sb_add_place));
-	if (absent->behind.len)
+	VEC_EACH(member, &absent->behind)
+		if (seen_member_at(c, member->machine).fault)
+			vec_push(&faulty, member->machine);
+	add_catching_up(c, faulty.at, faulty.len);
+	if (absent->behind.len > faulty.len)
 		answer_line(&c->form, LABEL_FIRST, "wait until all members have caught up");
 }
 

@@ -30,6 +30,8 @@ void set_can_headline(struct can_parts *c, const struct outcome_table *t);
 void add_can_members(struct can_parts *c);
 /* Returns whether the step takes a member that serves nothing, but isn't known to be down. */
 bool takes_unsure_member(const struct can_parts *c);
+/* Says what to do about members that are behind. Waiting doesn't help one that is locked. */
+void add_catching_up(struct can_parts *c, const place_id *machines, size_t n);
 /* Returns what exports show about a machine, which can be nothing. */
 struct seen_member seen_member_at(const struct can_parts *c, domain_id machine);
 void list_unasked_members(const struct can_parts *c, place_list *ret);

@@ -490,7 +490,7 @@
     - run: connect postgres --dry-run -- --no-password -U ana
       exit: 0
       stdout: |
-        psql --no-password -U ana -h localhost -d postgres -c "SELECT 'localhost' AS server, pg_is_in_recovery(), w.sender_host, w.status, r.application_name, r.client_addr, r.state, r.sync_state, current_setting('synchronous_standby_names') AS synchronous_standby_names, CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END AS applied_lsn, current_setting('recovery_min_apply_delay', true) AS apply_delay FROM (SELECT 1) AS x LEFT JOIN pg_stat_wal_receiver w ON true LEFT JOIN pg_stat_replication r ON true"
+        psql --no-password -U ana -h localhost -d postgres -c "SELECT 'localhost' AS server, pg_is_in_recovery(), w.sender_host, w.status, r.application_name, r.client_addr, r.state, r.sync_state, current_setting('synchronous_standby_names') AS synchronous_standby_names, CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END AS applied_lsn, current_setting('recovery_min_apply_delay', true) AS apply_delay, CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END AS replay_paused FROM (SELECT 1) AS x LEFT JOIN pg_stat_wal_receiver w ON true LEFT JOIN pg_stat_replication r ON true"
     # only URLs have a user
     - run: connect postgres ana:sesame@db1 --dry-run
       exit: 2
@@ -505,7 +505,7 @@
     - run: connect postgres postgresql://db1:5433/postgres --dry-run
       exit: 0
       stdout: |
-        psql -h db1 -p 5433 -d postgres -c "SELECT 'db1:5433' AS server, pg_is_in_recovery(), w.sender_host, w.status, r.application_name, r.client_addr, r.state, r.sync_state, current_setting('synchronous_standby_names') AS synchronous_standby_names, CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END AS applied_lsn, current_setting('recovery_min_apply_delay', true) AS apply_delay FROM (SELECT 1) AS x LEFT JOIN pg_stat_wal_receiver w ON true LEFT JOIN pg_stat_replication r ON true" -d postgresql:///postgres
+        psql -h db1 -p 5433 -d postgres -c "SELECT 'db1:5433' AS server, pg_is_in_recovery(), w.sender_host, w.status, r.application_name, r.client_addr, r.state, r.sync_state, current_setting('synchronous_standby_names') AS synchronous_standby_names, CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END AS applied_lsn, current_setting('recovery_min_apply_delay', true) AS apply_delay, CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END AS replay_paused FROM (SELECT 1) AS x LEFT JOIN pg_stat_wal_receiver w ON true LEFT JOIN pg_stat_replication r ON true" -d postgresql:///postgres
     - run: connect redis redis://:sesame@r1:6379 --dry-run
       exit: 2
       stderr: |

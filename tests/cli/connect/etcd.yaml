@@ -223,11 +223,11 @@
                    dbSizeQuota: 2147483648, downgradeInfo: {}}
         - Endpoint: http://10.0.0.2:2379
           Status: {header: {cluster_id: 7, member_id: 12, revision: 9, raft_term: 2}, version: 3.6.4, dbSize: 20480, leader: 11,
-                   raftIndex: 900000, raftTerm: 2, raftAppliedIndex: 900000, dbSizeInUse: 16384, storageVersion: 3.6.0,
+                   raftIndex: 900001, raftTerm: 2, raftAppliedIndex: 900001, dbSizeInUse: 16384, storageVersion: 3.6.0,
                    dbSizeQuota: 2147483648, downgradeInfo: {}}
         - Endpoint: http://10.0.0.3:2379
           Status: {header: {cluster_id: 7, member_id: 13, revision: 9, raft_term: 2}, version: 3.6.4, dbSize: 20480, leader: 11,
-                   raftIndex: 900000, raftTerm: 2, raftAppliedIndex: 900000, dbSizeInUse: 16384, storageVersion: 3.6.0,
+                   raftIndex: 900001, raftTerm: 2, raftAppliedIndex: 900001, dbSizeInUse: 16384, storageVersion: 3.6.0,
                    dbSizeQuota: 2147483648, downgradeInfo: {}}
   run: can drain n2 --connect etcd --settled
   exit: 0

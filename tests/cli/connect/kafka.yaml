@@ -366,7 +366,7 @@
         {"brokers": [{"broker": 1, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 83886080, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 2, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 83886080, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 3, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 73400320, "offsetLag": 0, "isFuture": false}]}]}]}
       later: |
         Querying brokers for log directories information
-        {"brokers": [{"broker": 1, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 103809024, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 2, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 83886080, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 3, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 83886080, "offsetLag": 0, "isFuture": false}]}]}]}
+        {"brokers": [{"broker": 1, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 103809024, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 2, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 83886180, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 3, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 83886180, "offsetLag": 0, "isFuture": false}]}]}]}
   run: can drain b2 --connect 'kafka b1' --settled
   exit: 0
   text: ['\A(?!(.|\n)*30 s)']

@@ -51,6 +51,7 @@ static const char *const reading[] = {
 	"mc admin info ",
 	"mongosh --quiet --eval 'EJSON.stringify(rs.conf())'",
 	"mongosh --quiet --eval 'EJSON.stringify(rs.status())'",
+	"mysql -E -e \"SELECT ",
 	"mysql -e 'SELECT ",
 	"nodetool describering ",
 	"nodetool status",
