@@ -213,6 +213,7 @@ struct found_replica {
 	uint8_t role;            /* enum role */
 	bool lagging : 1;        /* not in sync */
 	bool stalls : 1;         /* and writes would wait for it, even if it votes already */
+	bool keeps_vote : 1;     /* the cluster hasn't removed it from its voters, even if it is down */
 	bool has_position : 1;   /* an output shows how far it is */
 	bool is_idle : 1;        /* it has told its position, but wasn't seen to advance */
 	bool shows_link : 1;     /* an output would show if it had just been cut off */

@@ -51,6 +51,8 @@ struct member_report {
 };
 
 void inv_report_member(struct reader *r, struct member_report report);
+/* For a system that removes failed voters: the last replica is still among them. */
+void inv_mark_current_voter(struct reader *r);
 /*
  * Reads a position of the reader's output. `applied` can be empty if there is only `end`. Each is a
  * number, "0x2000001a", an LSN such as "16/B374D848", or a GTID set such as "UUID:1-5:7".

@@ -309,6 +309,21 @@ void apply_own_answers(struct inventory *inv)
 
 /* ---- votes of members that can't help ---- */
 
+void inv_mark_current_voter(struct reader *r)
+{
+	if (!r->topology && r->inv->replicas.len)
+		r->inv->replicas.at[r->inv->replicas.len - 1].keeps_vote = true;
+}
+
+static bool holds_useless_vote(const struct inventory *inv, const struct found_replica *replica)
+{
+	const struct found_machine *m = &inv->machines.at[replica->machine];
+
+	if (!role_info[replica->role].votes)
+		return false;
+	return replica->stalls || m->is_unnoticed || (replica->keeps_vote && starts_down(m));
+}
+
 void keep_unnoticed_votes(struct inventory *inv)
 {
 	struct reader r;
@@ -320,11 +335,12 @@ void keep_unnoticed_votes(struct inventory *inv)
 
 		for (uint32_t i = inv->shards.at[g].first; i < end_of_replicas(inv, g); i++) {
 			const struct found_replica *replica = &inv->replicas.at[i];
-			const struct found_machine *m = &inv->machines.at[replica->machine];
 
-			if (!(replica->stalls || m->is_unnoticed) || !role_info[replica->role].votes)
+			if (!holds_useless_vote(inv, replica))
 				continue;
-			if (text_of_kind(kind, "member", "loses_vote") && reader_of_kind(inv, kind, &r))
+			if (!replica->keeps_vote && !text_of_kind(kind, "member", "loses_vote"))
+				continue;
+			if (reader_of_kind(inv, kind, &r))
 				inv_set_parameter(&r, service, "electorate", slice_of("configured"));
 		}
 	}

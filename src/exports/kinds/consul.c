@@ -149,6 +149,7 @@ static void read_peers(struct reader *r)
 		if (!cell_is_flag(cells[PEER_VOTER]))
 			inv_lacks_field(r, t.row.line, slice_of("Voter"));
 		inv_add_replica(r, shard, machine, votes ? ROLE_VOTER : ROLE_LEARNER, leads ? 0 : 1);
+		inv_mark_current_voter(r);
 		report_peer(r, machine, cells[PEER_INDEX], cells[PEER_TRAILS]);
 		has_leader |= leads;
 	}
@@ -186,6 +187,7 @@ static void read_autopilot_server(struct jr *j, void *target)
 	inv_add_replica(r, inv_shard(r, service, slice_of("vault"), where), machine,
 	                slice_is_any(status, "non-voter|staging") ? ROLE_LEARNER : ROLE_VOTER,
 	                slice_is(status, "leader") ? 0 : 1);
+	inv_mark_current_voter(r);
 	report_peer(r, machine, index, (struct slice){0});
 }
 

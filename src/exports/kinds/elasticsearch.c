@@ -422,6 +422,7 @@ static void read_voting_configuration(struct jr *j, void *target)
 		inv_add_replica(s->r, s->masters, machine,
 		                node && node->only_votes ? ROLE_WITNESS : ROLE_VOTER,
 		                slice_equal(id, slice_strip(s->master, "\"")) ? 0 : 1);
+		inv_mark_current_voter(s->r);
 		if (s->nodes.len && !node)
 			vec_push(&s->absent_voters, machine);
 	}

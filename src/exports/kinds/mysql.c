@@ -46,6 +46,8 @@ static uint32_t add_group_member(struct reader *r, uint32_t shard, struct slice 
 	                slice_is(role, "PRIMARY") ? 0 : 1);
 	if (slice_is(state, "RECOVERING"))
 		inv_mark_lagging(r);
+	if (slice_is(state, "UNREACHABLE")) /* until the group expels it */
+		inv_mark_current_voter(r);
 	return machine;
 }
 
