@@ -194,6 +194,21 @@ static void count_cluster_notes(struct patroni_list *list)
 /* The synchronous standbys of a cluster. If it has any, only these are promoted automatically. */
 struct synchronous_standbys { bool named, quorum; };
 
+/* Returns them by service, because a list can have several clusters. The caller frees the array. */
+static struct synchronous_standbys *find_synchronous_standbys(const struct patroni_list *list)
+{
+	const struct inventory *inv = list->r->inv;
+	struct synchronous_standbys *all = xcalloc(inv->services.len + 1, sizeof(*all));
+
+	VEC_EACH(m, &list->members) {
+		struct synchronous_standbys *has = &all[inv->shards.at[m->shard].service];
+
+		has->named |= has_role(m, "sync standby");
+		has->quorum |= has_role(m, "quorum standby");
+	}
+	return all;
+}
+
 static enum role role_of_patroni_member(const struct patroni_member *m,
                                         struct synchronous_standbys has)
 {
@@ -268,10 +283,6 @@ static void add_patroni_replica(struct patroni_list *list, const struct patroni_
 static void add_patroni_members(struct patroni_list *list)
 {
 	struct reader *r = list->r;
-	const struct synchronous_standbys has = {
-		.named = has_member_with_role(list, "sync standby"),
-		.quorum = has_member_with_role(list, "quorum standby"),
-	};
 
 	require_consensus_store(r);
 	count_cluster_notes(list);
@@ -281,8 +292,10 @@ static void add_patroni_members(struct patroni_list *list)
 		m->shard = inv_shard(r, service, m->group.len ? m->group :
 		                     slice_of(r->inv->services.at[service].name), m->where);
 	}
+	CLEANUP(free_pointer) struct synchronous_standbys *standbys = find_synchronous_standbys(list);
+
 	VEC_EACH(m, &list->members)
-		add_patroni_replica(list, m, has);
+		add_patroni_replica(list, m, standbys[r->inv->shards.at[m->shard].service]);
 	/* Patroni names no leader while none of the members can be promoted */
 	VEC_EACH(m, &list->members)
 		r->inv->shards.at[m->shard].enough = MAJORITY;
