@@ -134,6 +134,30 @@ static bool layout_has_form(const struct table_layout *layout, const struct tabl
 	return layout->headings.len;
 }
 
+/* A repeated heading stands for the next column of the form that has one of its names, if any. */
+static const struct table_column *column_for_repetition(const struct table_form *form,
+                                                        const struct table_column *first)
+{
+	for (const struct table_column *c = first + 1; c < form->columns + MAX_COLUMNS; c++)
+		for (size_t i = 0; i < MAX_HEADINGS && first->names[i]; i++)
+			if (column_has_heading(c, slice_of(first->names[i])))
+				return c;
+	return first;
+}
+
+static void assign_repeated_headings(const struct table_form *form, heading_list *headings)
+{
+	bool is_taken[MAX_COLUMNS] = {0};
+
+	VEC_EACH(heading, headings) {
+		if (!heading->column)
+			continue;
+		if (is_taken[heading->column - form->columns])
+			heading->column = column_for_repetition(form, heading->column);
+		is_taken[heading->column - form->columns] = true;
+	}
+}
+
 static void find_layout_columns(struct table_layout *layout, const struct table_form *form,
                                 struct slice line, struct arena *arena)
 {
@@ -141,6 +165,7 @@ static void find_layout_columns(struct table_layout *layout, const struct table_
 
 	if (layout->separator == ' ') {
 		find_headings(form, line, &layout->headings);
+		assign_repeated_headings(form, &layout->headings);
 		return;
 	}
 	if (layout->separator == '|') {
@@ -153,6 +178,7 @@ static void find_layout_columns(struct table_layout *layout, const struct table_
 	VEC_EACH(cell, &cells)
 		vec_push(&layout->headings,
 		         (struct table_heading){.column = column_for_heading(form, *cell)});
+	assign_repeated_headings(form, &layout->headings);
 }
 
 /*

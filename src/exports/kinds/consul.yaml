@@ -76,7 +76,7 @@ member:
   leads: state=leader
   contact: last_contact
   applied: applied_index raft_applied_index
-  end: commit_index
+  end: commit_index raft_committed_index
 log:
   unit: log entry|log entries
   tolerance: 250   # MaxTrailingLogs of the autopilot

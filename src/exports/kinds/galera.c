@@ -309,6 +309,7 @@ enum status_variable {
 	WSREP_INDEX,
 	WSREP_STATE,
 	WSREP_COMMITTED,
+	WSREP_QUEUE,
 	WSREP_VARIABLES
 };
 
@@ -331,6 +332,7 @@ static struct local_status read_local_status(struct reader *r, const slice_list 
 	struct local_status local = {.index = UINT64_MAX};
 
 	slice_uint(variable_of_status(values, WSREP_INDEX, i), &local.index);
+	slice_uint(variable_of_status(values, WSREP_QUEUE, i), &local.report.lag);
 	local.report.is_own = !has_two_samples(r->inv); /* then this one is older than both */
 	local.report.position = read_position(r, committed, (struct slice){0});
 	local.report.position.time = (int64_t)i;
@@ -371,7 +373,7 @@ static struct slice value_of_variable(const struct text_lines *lines, const char
 	struct text_lines next = *lines;
 	struct slice value = {0}, key;
 
-	if (!slice_find(lines->now, name))
+	if (!slice_find(lines->now, name) || slice_begins(slice_after(lines->now, name), "_"))
 		return value;
 	value = slice_strip(slice_after(lines->now, name), " \t|\"");
 	if (!value.len && lines_next(&next) && slice_cut(&next.now, ':', &key) &&
@@ -384,9 +386,9 @@ static struct slice value_of_variable(const struct text_lines *lines, const char
 static void read_wsrep_status(struct reader *r)
 {
 	static const char *const variables[WSREP_VARIABLES] = {
-		addresses_variable,     status_variable,     "wsrep_gcomm_uuid",
-		"wsrep_cluster_size",   "wsrep_local_index", "wsrep_local_state_comment",
-		"wsrep_last_committed",
+		addresses_variable,     status_variable,          "wsrep_gcomm_uuid",
+		"wsrep_cluster_size",   "wsrep_local_index",      "wsrep_local_state_comment",
+		"wsrep_last_committed", "wsrep_local_recv_queue",
 	};
 	struct galera *g = inv_kind_memory(r, sizeof(*g));
 	struct text_lines lines = lines_of(r->text);

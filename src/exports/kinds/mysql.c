@@ -97,13 +97,23 @@ static void read_member_rows(struct reader *r)
 
 /* ---- status() and describe() of MySQL Shell ---- */
 
-struct shell_member { struct slice address, status, role, mode, where; };
+struct shell_member {
+	struct slice address, status, role, mode, lag, where;
+};
 
 /* The members of an InnoDB Cluster or of an asynchronous ReplicaSet, or read replicas. */
 enum shell_part { PART_GROUP, PART_REPLICA_SET, PART_READERS };
 struct shell_cluster { struct reader *r; uint32_t shard; enum shell_part part; };
 
 static void read_shell_topology(struct jr *j, void *cluster);
+
+/* A lag is a time such as "00:12:03.5", or "applier_queue_applied". A minute counts as behind. */
+static void report_applier_lag(struct reader *r, uint32_t machine, struct slice lag)
+{
+	if (slice_has_only(lag, "0123456789:.") && slice_count(lag, ':') == 2 &&
+	    !slice_begins(lag, "00:00:"))
+		inv_report_member(r, (struct member_report){.machine = machine, .state = REPORT_SYNCING});
+}
 
 static void read_shell_member(struct jr *j, const struct shell_cluster *cluster)
 {
@@ -113,7 +123,9 @@ static void read_shell_member(struct jr *j, const struct shell_cluster *cluster)
 
 	jr_read(j, &readers, {"address", .text = &m.address}, {"status", .text = &m.status},
 	        {"memberRole", .text = &m.role}, {"instanceRole", .text = &m.role},
-	        {"mode", .text = &m.mode}, {"readReplicas", .call = read_shell_topology});
+	        {"mode", .text = &m.mode}, {"replicationLag", .text = &m.lag},
+	        {"replication.replicationLag", .text = &m.lag},
+	        {"readReplicas", .call = read_shell_topology});
 	if (!m.address.len) {
 		jr_fail(j, m.where, "a member has no 'address'");
 		return;
@@ -121,12 +133,15 @@ static void read_shell_member(struct jr *j, const struct shell_cluster *cluster)
 	if (!m.status.len) /* this is describe() */
 		inv_lacks_states(r);
 	bool leads = slice_is(m.role, "PRIMARY") || (!m.role.len && slice_is(m.mode, "R/W"));
+	uint32_t machine = inv_machine_at_address(r, m.address, m.where);
+
+	if (!leads)
+		report_applier_lag(r, machine, m.lag);
 	if (cluster->part == PART_GROUP) {
 		add_group_member(r, cluster->shard, m.address, m.status,
 		                 leads ? slice_of("PRIMARY") : m.role, m.where);
 		return;
 	}
-	uint32_t machine = inv_machine_at_address(r, m.address, m.where);
 	if (m.status.len)
 		inv_state_word(r, machine, m.status, m.where);
 	inv_add_replica(r, cluster->shard, machine,

@@ -355,7 +355,7 @@ static const struct table_form member_table = {
 			{{".Tags.nosync"}, NULL, 0},
 			{{"TL", "timeline"}, cell_is_number, 0},
 			{{"Lag in MB", "Lag", "Receive Lag"}, NULL, 0},
-			{{"Replay Lag", "replay_lag"}, NULL, 0},
+			{{"Replay Lag", "replay_lag", "Lag"}, NULL, 0}, /* tables have "Lag" twice */
 			{{"Receive LSN"}, NULL, 0},
 			{{"Replay LSN"}, NULL, 0},
 			{{"Pending restart"}, NULL, 0},
