@@ -61,7 +61,10 @@ static bool is_known_machine(const struct inventory *inv, uint32_t machine)
 {
 	unsigned flags = inv->machines.at[machine].flags;
 
-	return (flags & FOUND_IN_LIST) && (!(flags & FOUND_HAS_REPLICAS) || (flags & FOUND_CAN_HOST));
+	if (!(flags & FOUND_IN_LIST))
+		return false;
+	/* a member with a port is one process, even if it has no replicas: others don't run on it */
+	return (flags & FOUND_CAN_HOST) || !(flags & (FOUND_HAS_REPLICAS | FOUND_ADDRESS));
 }
 
 static void add_name(struct identities *ids, const char *text, uint32_t machine, uint32_t pod)
