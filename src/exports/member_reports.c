@@ -189,6 +189,7 @@ void read_member_answer(struct reader *r, const char *server, struct slice text)
 	report.shows_pause = check_conditions(r, text, "unlocked") != NOT_SHOWN;
 	report.leads = check_conditions(r, text, "leads") == HOLDS;
 	read_last_contact(r, text, &report);
+	report.cluster = declared_value(r, text, "cluster");
 	report.name = declared_value(r, text, "name");
 	if (slice_has_only(whole, "0123456789abcdef"))
 		report.name = whole; /* the reply is only an ID */

@@ -17,6 +17,7 @@ enum member_state {
 	REPORT_CUT_OFF, /* from its leader, or from the majority */
 	REPORT_PAUSED,  /* it applies no writes */
 	REPORT_LOCKED,  /* against writes, as for a backup */
+	REPORT_OUTSIDE, /* it has joined no cluster, or another one */
 	REPORT_DOWN,    /* only its manager answers */
 	REPORT_SILENT,  /* it was asked in vain */
 };
@@ -35,6 +36,7 @@ struct log_position {
 struct member_report {
 	uint32_t machine;   /* NOTHING: the member with `name`, or else the one at `server` */
 	struct slice name;  /* or an ID or an address */
+	struct slice cluster; /* the ID of the cluster that it is in, if it says so */
 	struct slice shard; /* empty if the member has only one log */
 	bool is_own;        /* the member itself said this, not another one */
 	bool leads;         /* in its own view */

@@ -171,6 +171,45 @@ static void match_member_without_address(struct roll_call *c)
 	accept_answer(c, stranger);
 }
 
+/* ---- members of no cluster, or of another one ---- */
+
+static bool names_cluster(const struct roll_call *c, const struct member_report *report)
+{
+	return report->kind == c->r.kind && report->machine != NOTHING && report->cluster.len;
+}
+
+/* Returns the ID that most members name. In a tie, the first server wins: the list is its view. */
+static struct slice find_cluster_id(const struct roll_call *c)
+{
+	const char *none = kind_subtext(&c->r, "member", "no_cluster");
+	const struct inventory_work *w = c->r.inv->work;
+	struct slice found = {0};
+	size_t most = 0;
+
+	VEC_EACH(report, &w->reports) {
+		size_t n = 0;
+
+		if (!names_cluster(c, report) || (none && slice_is(report->cluster, none)))
+			continue;
+		VEC_EACH(other, &w->reports)
+			n += names_cluster(c, other) && slice_equal(other->cluster, report->cluster);
+		if (n > most) {
+			most = n;
+			found = report->cluster;
+		}
+	}
+	return found;
+}
+
+static void mark_outsiders(struct roll_call *c)
+{
+	const struct slice id = find_cluster_id(c);
+
+	VEC_EACH(report, &c->r.inv->work->reports)
+		if (names_cluster(c, report) && !slice_equal(report->cluster, id))
+			report->state = REPORT_OUTSIDE;
+}
+
 /* ---- members without an answer ---- */
 
 /* The outputs have other names for the members than these servers. */
@@ -300,6 +339,7 @@ void apply_own_answers(struct inventory *inv)
 		const bool can_ask = accept_answers(&c);
 
 		match_member_without_address(&c);
+		mark_outsiders(&c);
 		if (can_ask) /* otherwise, the reason is a wrong password or port */
 			mark_silent_members(&c);
 		if (strcmp(kind_subtext(&c.r, "member", "each"), "optional") != 0)

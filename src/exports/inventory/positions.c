@@ -298,6 +298,9 @@ static void apply_state(const struct compared_log *log, struct found_replica *re
 			return;
 		m->fault = "has lost its replication link";
 		break;
+	case REPORT_OUTSIDE:
+		m->fault = "isn't in this cluster, by its own answer";
+		break;
 	case REPORT_PAUSED:
 		m->fault = "has stopped applying writes";
 		break;
@@ -309,6 +312,14 @@ static void apply_state(const struct compared_log *log, struct found_replica *re
 	}
 	replica->lagging = true;
 	replica->stalls = true;
+}
+
+/* All other reports are about the data of a member, not about its vote in a coordinator. */
+static void mark_outsider(const struct compared_log *log, const reported_list *of_replica)
+{
+	VEC_EACH(one, of_replica)
+		if (one->report->state == REPORT_OUTSIDE)
+			apply_state(log, one->replica, REPORT_OUTSIDE);
 }
 
 /* The latest contact counts, because a leader can still list an old connection of the member. */
@@ -406,8 +417,6 @@ void compare_positions(struct inventory *inv)
 	for (size_t g = 0; g < inv->shards.len; g++) {
 		const uint32_t service = inv->shards.at[g].service;
 
-		if (is_coordinator(inv, service))
-			continue;
 		if (!log.shard || log.shard->service != service)
 			log.rules = rules_of_kind(w->service_kinds.at[service]);
 		log.shard = &inv->shards.at[g];
@@ -416,6 +425,10 @@ void compare_positions(struct inventory *inv)
 		for (uint32_t i = log.shard->first; i < end_of_replicas(inv, g); i++) {
 			vec_clear(&of_replica);
 			list_reports(&log, &index, &inv->replicas.at[i], &of_replica);
+			if (is_coordinator(inv, service)) {
+				mark_outsider(&log, &of_replica);
+				continue;
+			}
 			add_reports(&log, &of_replica);
 			check_last_contact(&log, &of_replica);
 		}

@@ -72,6 +72,7 @@ twice: info-HOST.txt
 member:
   each: "yes"
   loses_vote: "yes"
+  cluster: cluster_id
   ready: "state=leader|follower sealed=false"
   leads: state=leader
   contact: last_contact

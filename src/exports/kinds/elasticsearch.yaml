@@ -49,6 +49,8 @@ ask:
 member:
   each: optional
   name: name
+  cluster: cluster_uuid
+  no_cluster: _na_
   ready: cluster_uuid
 verifies:
   members: those that you choose to name, with GET /

@@ -39,6 +39,8 @@ member:
   each: "yes"
   loses_vote: "yes"
   name: wsrep_node_name
+  cluster: wsrep_cluster_state_uuid
+  no_cluster: 00000000-0000-0000-0000-000000000000
   ready: "wsrep_local_state_comment=synced wsrep_cluster_status=primary wsrep_ready=on"
   linked: wsrep_evs_state=operational
   applied: wsrep_last_committed

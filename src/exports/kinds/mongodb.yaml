@@ -25,12 +25,13 @@ options: "--host"
 timeout: 15
 ask:
   mongodb: |
-    mongosh --quiet --eval 'h = db.isMaster(); print("me:", h.me); print("serves:", h.ismaster || h.secondary || h.arbiterOnly); if (h.lastWrite) { t = h.lastWrite.opTime.ts; print("applied:", [t.high ?? t.t, t.low ?? t.i].map(function (n) { return (n < 0 ? n + 2 ** 32 : n).toString(16) }).join("/")) }; print("primary:", !!h.primary); try { o = db.adminCommand({currentOp: 1, $ownOps: true}); if (o.ok) print("locked:", !!o.fsyncLock) } catch (e) {}; try { s = db.adminCommand({replSetGetStatus: 1}); p = s.members.find(function (m) { return m.state == 1 }); if (s.heartbeatIntervalMillis <= 2000) print("contact:", Math.max(0, s.date - (p.self ? s.date : p.lastHeartbeatRecv)) + "ms") } catch (e) {}' > state-HOST.txt
+    mongosh --quiet --eval 'h = db.isMaster(); print("me:", h.me); print("serves:", h.ismaster || h.secondary || h.arbiterOnly); if (h.lastWrite) { t = h.lastWrite.opTime.ts; print("applied:", [t.high ?? t.t, t.low ?? t.i].map(function (n) { return (n < 0 ? n + 2 ** 32 : n).toString(16) }).join("/")) }; print("set:", h.setName || ""); print("primary:", !!h.primary); try { o = db.adminCommand({currentOp: 1, $ownOps: true}); if (o.ok) print("locked:", !!o.fsyncLock) } catch (e) {}; try { s = db.adminCommand({replSetGetStatus: 1}); p = s.members.find(function (m) { return m.state == 1 }); if (s.heartbeatIntervalMillis <= 2000) print("contact:", Math.max(0, s.date - (p.self ? s.date : p.lastHeartbeatRecv)) + "ms") } catch (e) {}' > state-HOST.txt
 twice: state-HOST.txt
 member:
   each: "yes"
   port: 27017
   name: me
+  cluster: set
   ready: serves=true
   linked: primary=true
   unlocked: locked=false

@@ -34,15 +34,16 @@ local_port: "--protocol=TCP"
 timeout: 5
 ask:
   mysql: |
-    mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied, (SELECT SUM(MEMBER_STATE = 'UNREACHABLE') * 2 < COUNT(*) FROM performance_schema.replication_group_members) AS majority, (SELECT SERVICE_STATE FROM performance_schema.replication_applier_status WHERE CHANNEL_NAME = 'group_replication_applier') AS applier, (SELECT COUNT(*) FROM performance_schema.metadata_locks WHERE OBJECT_TYPE = 'GLOBAL' AND LOCK_TYPE = 'SHARED') AS read_locks" > state-HOST.txt
+    mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied, @@group_replication_group_name AS group_name, (SELECT SUM(MEMBER_STATE = 'UNREACHABLE') * 2 < COUNT(*) FROM performance_schema.replication_group_members) AS majority, (SELECT SERVICE_STATE FROM performance_schema.replication_applier_status WHERE CHANNEL_NAME = 'group_replication_applier') AS applier, (SELECT COUNT(*) FROM performance_schema.metadata_locks WHERE OBJECT_TYPE = 'GLOBAL' AND LOCK_TYPE = 'SHARED') AS read_locks" > state-HOST.txt
 instead:   # for a user who may only read the members
-  state-HOST.txt: mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied, (SELECT SUM(MEMBER_STATE = 'UNREACHABLE') * 2 < COUNT(*) FROM performance_schema.replication_group_members) AS majority"
+  state-HOST.txt: mysql -E -e "SELECT @@server_uuid AS id, (SELECT MEMBER_STATE FROM performance_schema.replication_group_members WHERE MEMBER_ID = @@server_uuid) AS state, GTID_SUBTRACT(@@global.gtid_executed, GTID_SUBTRACT(@@global.gtid_executed, CONCAT(@@group_replication_group_name, ':1-9223372036854775806'))) AS applied, @@group_replication_group_name AS group_name, (SELECT SUM(MEMBER_STATE = 'UNREACHABLE') * 2 < COUNT(*) FROM performance_schema.replication_group_members) AS majority"
 twice: state-HOST.txt
 member:
   each: "yes"
   loses_vote: "yes"
   port: 3306
   name: id
+  cluster: group_name
   ready: state=online
   linked: majority=1
   applying: applier=on
