@@ -9,7 +9,7 @@ struct inventory;
 /* The output of a command under `ask` of a kind. */
 struct live_answer {
 	const char *server; /* as the user named it, or NULL */
-	const char *text;   /* NULL if the server didn't answer */
+	const char *text;   /* NULL if the server didn't answer, and empty if it refused to */
 };
 
 struct live_outputs {

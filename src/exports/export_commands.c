@@ -298,9 +298,22 @@ const char *export_scheme_use(const struct export_commands *c, const char *schem
 bool is_refusal(const char *messages, size_t len)
 {
 	static const char *const signs[] = {
-		"unsupported",     "not support",       "authorization",        "not authorized",
-		"forbidden",       "permission denied", "access denied",        "eacces",
-		"unknown command", "invalid command",   "have a resource type", "command denied",
+		"unsupported",
+		"not support",
+		"authorization",
+		"not authorized",
+		"forbidden",
+		"permission denied",
+		"access denied",
+		"eacces",
+		"unknown command",
+		"invalid command",
+		"have a resource type",
+		"command denied",
+		"authentication failed",
+		"requires authentication",
+		"no password supplied",
+		"pg_hba.conf",
 	};
 	CLEANUP(free_pointer) char *text = xstrndup(messages, len);
 	bool refuses = false;

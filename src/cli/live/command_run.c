@@ -125,10 +125,20 @@ static void try_next_variant(struct command_run *run, const struct poll_round *r
 	run->has_failed = true;
 }
 
+/* Returns whether a file of the running command has a message that it isn't available. */
+static bool has_refusal(const char *path)
+{
+	CLEANUP(source_release) struct source messages = {0};
+	const char *why;
+
+	return read_named_file(&messages, path, &why) && is_refusal(messages.text, messages.len);
+}
+
 static void fail_variant(struct command_run *run, const struct poll_round *round, const char *why,
                          bool missing)
 {
-	if (!missing && variant_of_run(run)->server)
+	/* a server that refuses a login is up */
+	if (!missing && variant_of_run(run)->server && !has_refusal(run->errors_path))
 		vec_push(&run->failed_servers, variant_of_run(run)->server);
 	try_next_variant(run, round, why, missing);
 }
@@ -223,15 +233,6 @@ static bool is_answer(const struct command_run *run)
 
 	return read_named_file(&output, run->output_path, &why) && output.len &&
 	       export_is_known(output.text, output.len);
-}
-
-/* Returns whether a file of the running command has a message that it isn't available. */
-static bool has_refusal(const char *path)
-{
-	CLEANUP(source_release) struct source messages = {0};
-	const char *why;
-
-	return read_named_file(&messages, path, &why) && is_refusal(messages.text, messages.len);
 }
 
 static bool has_other_server(const struct command_run *run)

@@ -72,6 +72,12 @@ static bool is_question(const struct polled_command *c)
 	return c->failure_rule == IS_QUESTION;
 }
 
+/* Returns whether a command can't be used here at all, which says nothing about the cluster. */
+static bool is_unavailable(const struct poll_output *o)
+{
+	return o->run.is_missing || o->run.was_refused;
+}
+
 /* ---- files ---- */
 
 static char *path_in(const struct import_poller *l, const char *name, unsigned number,
@@ -189,7 +195,7 @@ static void add_empty_outputs(struct import_poller *l)
 		const struct polled_command *c = &l->options.runs[i];
 		struct poll_output *o = &l->outputs[i];
 
-		if (o->worked || o->run.is_missing || !c->variants->server)
+		if (o->worked || is_unavailable(o) || !c->variants->server)
 			continue;
 		if (!list_has(&l->answered, c->line))
 			continue;
@@ -235,12 +241,6 @@ static void report_failure(struct import_poller *l, const char *why)
 	}
 }
 
-/* Returns whether a command can't be used here at all, which says nothing about the cluster. */
-static bool is_unavailable(const struct poll_output *o)
-{
-	return o->run.is_missing || o->run.was_refused;
-}
-
 static void report_missing_output(struct import_poller *l, const struct poll_output *o)
 {
 	const struct polled_command *c = o->run.command;
@@ -282,7 +282,7 @@ static bool raises_doubt(const struct import_poller *l, size_t i)
 	case IS_QUESTION:
 		return o->run.was_stopped && !c->is_for_each;
 	case FAILS_IF_SERVER_IS_DOWN:
-		return o->run.has_output || o->run.is_missing || !has_fresh_output(l, c->line);
+		return o->run.has_output || is_unavailable(o) || !has_fresh_output(l, c->line);
 	default:
 		return true;
 	}
@@ -700,13 +700,14 @@ const struct live_answer *import_poller_answers(const struct import_poller *l, s
 		CLEANUP(source_release) struct source output = {0};
 		const char *why;
 
-		if (!is_question(o->run.command) || (!o->run.has_output && is_unavailable(o)))
+		if (!is_question(o->run.command) || (!o->run.has_output && o->run.is_missing))
 			continue;
 		const bool has_text = o->run.has_output && read_named_file(&output, o->current_path, &why);
+		const char *no_text = o->run.was_refused ? "" : NULL;
 
 		answers[(*ret_n)++] = (struct live_answer){
 			.server = variant_of_run(&o->run)->server,
-			.text = has_text ? arena_strndup(a, output.text, output.len) : NULL,
+			.text = has_text ? arena_strndup(a, output.text, output.len) : no_text,
 		};
 	}
 	return answers;

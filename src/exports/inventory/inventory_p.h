@@ -244,6 +244,8 @@ bool has_no_answer(const struct inventory *inv, const char *name);
 void find_machines_at(struct inventory *inv, const char *server, machine_list *ret);
 /* A server that doesn't answer can still be up for the others, whatever they say about it. */
 void doubt_silent_machine(struct inventory *inv, uint32_t machine);
+/* For a kind with `local`, whose healthy members can be silent: the state is unknown. */
+void doubt_unreachable_machine(struct reader *r, uint32_t machine);
 /* Adds a server that serves nothing as a member, if its system drops those from its lists. */
 void add_dropped_member(struct inventory *inv, const char *server);
 

@@ -96,6 +96,34 @@ void doubt_silent_machine(struct inventory *inv, uint32_t machine)
 	m->up_for = 0;
 }
 
+void doubt_unreachable_machine(struct reader *r, uint32_t machine)
+{
+	static const struct doubt_form unreachable = {
+		.id = "unreachable",
+		.reading = READING_STATE,
+		.message = "",
+		.text = "{machines} didn't answer, but {detail}",
+		.fix = "name only the local node, or allow remote connections",
+	};
+	struct found_machine *m = &r->inv->machines.at[machine];
+
+	if (starts_down(m))
+		return;
+	m->flags &= ~(uint32_t)FOUND_UP;
+	m->up_for = 0;
+	inv_doubt_machine(r, (struct slice){0}, &unreachable, machine)->detail = kind_subtext(
+		r, "member", "local");
+}
+
+/* Finds a kind whose members usually only answer on their own machines. */
+static bool find_local_kind(struct inventory *inv, struct reader *ret)
+{
+	VEC_EACH(o, &inv->work->sources)
+		if (!o->topology && text_of_kind(o->kind->name, "member", "local"))
+			return reader_of_kind(inv, o->kind->name, ret);
+	return false;
+}
+
 /*
  * Returns whether the user calls the servers as the outputs do: some have answered, and all of
  * these are members. A server that the outputs lack is then none of their members under another
@@ -186,8 +214,14 @@ static void mark_silent_member(struct inventory *inv, const char *server, const 
 {
 	CLEANUP(vec_release) machine_list found = {0};
 	struct slice host = host_of(slice_of(server));
+	struct reader r;
 
 	find_machines_at(inv, server, &found);
+	if (found.len && find_local_kind(inv, &r)) {
+		VEC_EACH(machine, &found)
+			doubt_unreachable_machine(&r, *machine);
+		return;
+	}
 	VEC_EACH(machine, &found)
 		doubt_silent_machine(inv, *machine);
 	const bool is_comparable = !found.len && are_contacts_members(inv);
@@ -278,7 +312,7 @@ static bool is_left_to_own_answers(struct inventory *inv, const char *server)
 	if (!live || !live->nanswers || !text_of_kind(live->kind, "member", "each"))
 		return false;
 	ARRAY_EACH(answer, live->answers, live->nanswers) {
-		has_other |= answer->text != NULL;
+		has_other |= answer->text && *answer->text;
 		is_silent |= !answer->text && !strcmp(answer->server, server);
 	}
 	find_machines_at(inv, server, &found);

@@ -270,6 +270,46 @@ static void mark_silent_members(struct roll_call *c)
 		doubt_unmatched_members(c, unmatched.len, server);
 }
 
+/* Two members that answer show that they accept connections from other machines. */
+static bool may_be_local_only(const struct roll_call *c)
+{
+	size_t answers = 0;
+
+	VEC_EACH(member, &c->members)
+		answers += c->has_answered[*member];
+	return answers < 2 && kind_subtext(&c->r, "member", "local");
+}
+
+/* A silent server with an unknown name can be any member that hasn't answered. */
+static void mark_unreachable_members(struct roll_call *c)
+{
+	CLEANUP(vec_release) machine_list left = {0};
+
+	list_unconfirmed(c, &left);
+	VEC_EACH(report, &c->r.inv->work->reports) {
+		if (report->kind != c->r.kind || report->state != REPORT_SILENT)
+			continue;
+		VEC_EACH(member, &left)
+			if (report->machine == *member || report->machine == NOTHING)
+				doubt_unreachable_machine(&c->r, *member);
+	}
+}
+
+/* An error, such as for a wrong password, confirms nothing about a member that was named. */
+static void mark_refusing_members(struct roll_call *c)
+{
+	VEC_EACH(report, &c->r.inv->work->reports) {
+		if (report->kind != c->r.kind || report->machine == NOTHING || !report->server)
+			continue;
+		struct found_machine *m = &c->r.inv->machines.at[report->machine];
+
+		if (report->state == REPORT_SILENT || c->has_answered[report->machine] || starts_down(m))
+			continue;
+		m->is_unasked = true;
+		m->contact = report->server;
+	}
+}
+
 /* Returns the address for --connect, with its port only if that is unusual. */
 static const char *contact_of(const struct roll_call *c, const struct found_machine *m)
 {
@@ -340,10 +380,14 @@ void apply_own_answers(struct inventory *inv)
 
 		match_member_without_address(&c);
 		mark_outsiders(&c);
-		if (can_ask) /* otherwise, the reason is a wrong password or port */
+		if (may_be_local_only(&c))
+			mark_unreachable_members(&c);
+		else if (can_ask) /* otherwise, the reason is a wrong password or port */
 			mark_silent_members(&c);
 		if (strcmp(kind_subtext(&c.r, "member", "each"), "optional") != 0)
 			mark_unasked_members(&c);
+		else
+			mark_refusing_members(&c);
 	}
 }
 

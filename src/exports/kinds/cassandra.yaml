@@ -33,6 +33,7 @@ ask:
 member:
   each: optional
   ready: Mode=normal
+  local: JMX accepts only local connections by default
 verifies:
   members: those that you choose to name, with nodetool netstats
 trusts: one node's gossip is current, and no node lacks writes
