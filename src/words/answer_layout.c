@@ -329,7 +329,7 @@ static void put_wrapping_table(struct typesetter *t, const struct answer_form *a
 /* ---- labeled lines ---- */
 
 /* Consecutive lines of an answer. */
-struct line_range {
+struct line_group {
 	const struct answer_line *at;
 	size_t len;
 };
@@ -339,7 +339,7 @@ struct line_margins {
 	int label_x, text_x;
 };
 
-static struct line_margins margins_for(const struct typesetter *t, struct line_range lines,
+static struct line_margins margins_for(const struct typesetter *t, struct line_group lines,
                                        int label_x)
 {
 	int cells = 0;
@@ -412,7 +412,7 @@ static void put_lines_of_label(struct typesetter *t, const struct answer_line *l
 	}
 }
 
-static void put_lines(struct typesetter *t, struct line_range lines, struct line_margins margins)
+static void put_lines(struct typesetter *t, struct line_group lines, struct line_margins margins)
 {
 	for (size_t first = 0, end = 0; first < lines.len; first = end) {
 		while (end < lines.len && lines.at[end].label == lines.at[first].label)
@@ -423,7 +423,7 @@ static void put_lines(struct typesetter *t, struct line_range lines, struct line
 
 /* ---- the parts in their order ---- */
 
-static void put_part_of_lines(struct typesetter *t, struct line_range lines)
+static void put_part_of_lines(struct typesetter *t, struct line_group lines)
 {
 	if (!lines.len)
 		return;
@@ -432,9 +432,9 @@ static void put_part_of_lines(struct typesetter *t, struct line_range lines)
 }
 
 /* Splits off the first lines, which are pinned below at most `nrows` rows. */
-static struct line_range take_pinned_lines(struct line_range *rest, size_t nrows)
+static struct line_group take_pinned_lines(struct line_group *rest, size_t nrows)
 {
-	struct line_range taken = {rest->at, 0};
+	struct line_group taken = {rest->at, 0};
 
 	while (rest->len && rest->at->is_pinned && rest->at->rows_above <= nrows) {
 		taken.len++;
@@ -445,7 +445,7 @@ static struct line_range take_pinned_lines(struct line_range *rest, size_t nrows
 }
 
 /* The lines of a row begin in its second column. */
-static void put_table(struct typesetter *t, const struct answer_form *a, struct line_range pinned)
+static void put_table(struct typesetter *t, const struct answer_form *a, struct line_group pinned)
 {
 	struct answer_column columns[MOST_ANSWER_COLUMNS] = {{0}};
 
@@ -456,7 +456,7 @@ static void put_table(struct typesetter *t, const struct answer_form *a, struct 
 	if (a->headings.ncells)
 		put_row(t, a, &a->headings, columns);
 	for (size_t nrows = 1; nrows <= a->rows.len; nrows++) {
-		const struct line_range own = take_pinned_lines(&pinned, nrows);
+		const struct line_group own = take_pinned_lines(&pinned, nrows);
 
 		put_row(t, a, &a->rows.at[nrows - 1], columns);
 		put_lines(t, own, margins);
@@ -470,7 +470,7 @@ void answer_lay_out(struct answer_form *a, const struct answer_output *out)
 	struct typesetter t = {.out = out, .width = out->width ? out->width : INT_MAX};
 
 	answer_order_lines(a);
-	struct line_range lines = {a->lines.at, a->lines.len};
+	struct line_group lines = {a->lines.at, a->lines.len};
 
 	if (a->headline)
 		put_headline(&t, a);

@@ -162,7 +162,8 @@ void answer_add_follow_ups(struct answer_form *a, const struct recovery_step *st
 			if (!services.len || services.at[services.len - 1] != steps[i].service)
 				vec_push(&services, steps[i].service);
 		}
-		const char *names = answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_row_name);
+		const char *names =
+			answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_row_name);
 
 		add_instructions(a, LABEL_THEN, names, text);
 	}
