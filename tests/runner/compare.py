@@ -32,7 +32,7 @@ SHOWN = 30  # commands; the report has all
 PLACEMENTS = "topologies", "tests/fixtures", "tests/compat/released", "tests/lab", "tests/fuzz/corpus/load"
 PANELS = "domains", "groups", "why", "timeline", "map", "services", "matrix", "lesson", "stage", "replicas"
 FINGERPRINT = re.compile(r'"(?:fingerprint|faultlineFinding/v1)": "(\w+)"')
-CLOCK = re.compile(r"\b\d\d:\d\d:\d\d\b")
+VARYING = re.compile(r"\b\d\d:\d\d:\d\d\b|git-blob-\w+")  # the time of day, and temporary files of git
 # Stands for the program in a script, and keeps what each call prints.
 RECORDER = """#!/bin/sh
 n=1000
@@ -140,7 +140,8 @@ class EngineCases:
 
 
 def other_inputs() -> list[Entry]:
-    files = [path for folder in PLACEMENTS for path in sorted((TOP / folder).rglob("*.yaml")) if b"faultline:" in path.read_bytes()]
+    files = [path for folder in PLACEMENTS for path in sorted((TOP / folder).rglob("*.yaml"))
+             if path.is_file() and b"faultline:" in path.read_bytes()]
     return [*(Entry(path, EngineCases(path)) for path in sorted(TESTS.glob("semantics/engine/*.jsonl"))),
             *(Entry(path, PlacementFile(path)) for path in files)]
 
@@ -198,7 +199,7 @@ def record(path: str, entry: Entry) -> Calls:
             program.calls.append(("(the test ends early)", Result(1, "", repr(error))))
 
     def steady(text: str) -> str:
-        return CLOCK.sub("HH:MM:SS", text.replace(folder, "/sandbox").replace(folder[1:], "sandbox"))
+        return VARYING.sub("*", text.replace(folder, "/sandbox").replace(folder[1:], "sandbox"))
 
     return [(steady(line), Result(result.status, steady(result.out), steady(result.err))) for line, result in program.calls]
 
