@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from . import facts
-from .command_test import CommandTest, Keys, arguments_of, run_step
+from .command_test import PLACEMENT, CommandTest, Keys, arguments_of, run_step
 from .program import FIXTURES, TESTS, TOP, Miss, Program, Result, Skip
 from .recordings import difference, visible, with_format
 from .suite import Entry, in_parallel, sandbox
@@ -89,7 +89,7 @@ def attempt(program: Program, *arguments: str) -> Result:
     return result
 
 
-def tour(program: Program, file: str, is_long: bool) -> None:
+def tour(program: Program, file: str) -> None:
     """Checks a placement, and fails the domain of its first replica."""
     for form in "text", "json", "gitlab":
         attempt(program, "check", file, "--format", form)
@@ -99,12 +99,10 @@ def tour(program: Program, file: str, is_long: bool) -> None:
         return
     machine, outermost = found.groups()
     attempt(program, "render", file, "--size", "80x24", "kill", machine)
-    if not is_long:
-        return
     for form in "text", "json":
         attempt(program, "whatif", file, "kill", machine, "then", "kill", outermost, "--format", form)
         attempt(program, "can", file, "drain", machine, "--format", form)
-    attempt(program, "render", file, "--size", "160x50", "--color", "always", "--keys", "<Right><Space><Enter>")
+    attempt(program, "render", file, "--size", "160x50", "--color", "always", "--keys", "<Right>K<Enter>")
     for panel in PANELS if "topologies/" in file else ():
         attempt(program, "render", file, "--size", "120x40", "--panel", panel, "kill", outermost)
 
@@ -118,7 +116,7 @@ class PlacementFile:
     def check(self, program: Program) -> None:
         program.folder = str(TOP)
         program.environment.update(CI_PROJECT_DIR=str(TOP), SOURCE_DATE_EPOCH="1767225600")
-        tour(program, self.name, is_long=True)
+        tour(program, self.name)
 
 
 class EngineCases:
@@ -178,11 +176,12 @@ def record_steps(program: Program, test: CommandTest) -> None:
         for variant in step, *({**step, "run": with_format(arguments, form)} for form in formats):
             with contextlib.suppress(Miss):
                 run_step(program, variant)
-    if "yaml" in test.keys:
-        tour(program, "case.yaml", is_long=False)
-    for name, text in test.keys.get("files", {}).items():
+    is_checked = any(arguments_of(step)[:1] == ["check"] for step in test.steps)
+    for name, text in {PLACEMENT: test.keys.get("yaml", ""), **test.keys.get("files", {})}.items():
         if re.search("(?m)^faultline:", text):
-            tour(program, name, is_long=False)
+            attempt(program, "render", name, "--panel", "replicas", "--keys", "K")
+            for form in () if is_checked else ("text", "gitlab"):
+                attempt(program, "check", name, "--format", form)
 
 
 def record(path: str, entry: Entry) -> Calls:
@@ -248,13 +247,15 @@ def compare_entry(old_program: str, new_program: str, cache: dict[str, bytes], e
     packed = cache.get(cache_key(entry))
     old = pickle.loads(zlib.decompress(packed)) if packed else record(old_program, entry)
     new = record(new_program, entry)
-    if old != new:  # rules out an outdated cache, and a stall of the machine
+    if old != new and getattr(entry.test, "waits", False):  # a stall of the machine changes what mocks are asked
         packed, old, new = None, record(old_program, entry), record(new_program, entry)
+    elif old != new and packed:  # a Python test can read files that the key doesn't cover
+        packed, old = None, record(old_program, entry)
     return packed or zlib.compress(pickle.dumps(old), 1), len(new), differences(old, new)
 
 
 def is_comparable(entry: Entry) -> bool:
-    """The old program is built without the page. A Python test opts out if it records no calls."""
+    """The old program is built without the page. A Python test opts out with `is_compared`."""
     return "page" not in getattr(entry.test, "keys", {}).get("needs", []) and getattr(entry.test, "is_compared", True)
 
 
