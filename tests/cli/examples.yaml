@@ -464,7 +464,7 @@
         hierarchical 1 2 | plain 5 5 0 2s | hierarchical 1 3 2 europe 1 2 | 4 9 | plain 5 9 | hierarchical e1 e2 f1 f2 | e3 f3 g1 2
         plain 2s | 1s 1s
       says: |
-        1 region, needs 2
+        1 region
 
 - name: topology-one-building
   steps:

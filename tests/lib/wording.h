@@ -2,7 +2,8 @@
 #ifndef TESTS_WORDING_H
 #define TESTS_WORDING_H
 
-#define SAYS_COUNT(have, what, needed) #have " " what ", needs " #needed
+#define SAYS_NEEDS "needs "
+#define SAYS_COUNT(have, what, needed) #have " " what ", " SAYS_NEEDS #needed
 #define SAYS_QUORUM(up, needed) SAYS_COUNT(up, "up", needed)
 #define SAYS_NO_SPARE "no spare"
 #define SAYS_MAY_LOSE "may lose writes"

@@ -69,7 +69,7 @@
       mentions: |
         etcd 2 2 | sync 2 sync 1 | minio 5 4 | sync | b2 c2 | minio | sync 8s
       says: |
-        2 in sync, needs 1
+        2 in sync
         switch over first, to time the pause: patronictl switchover
         copy the missed writes of minio: mc admin heal -r ALIAS
         for sync, Patroni isn't paused

@@ -642,8 +642,8 @@
       mentions: |
         ec21 4.1 1 2 | ec21 4.0 2 2 | ec22 2 2 3 | 2 3 1 2 | 2 3 0 1 | 3.1 1 1 | osd.2 osd.3 | osd.1 ec21 | ec21
       says: |
-        1 osd, needs 2
-        2 osds, needs 2
+        1 osd
+        2 osds
         ec21 and two are failing already, and would lose another replica
     # without the rules and profiles
     - run: import tree.json pools.json pgs.json

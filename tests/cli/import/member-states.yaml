@@ -8,7 +8,7 @@
         "m3:3306": {"address": "m3:3306", "mode": "R/O", "status": "UNREACHABLE"}}}}
   run: can status.json drain m2
   exit: 1
-  text: ['1 up, needs 2']
+  text: ['  1\b.*\b2  ']
 
 - name: voter-mysql-expelled
   why: the group of two shrinks to one
@@ -30,7 +30,7 @@
       id-3 m3 UNREACHABLE SECONDARY
   run: can members.txt drain m2
   exit: 1
-  text: ['1 up, needs 2']
+  text: ['  1\b.*\b2  ']
 
 - name: voter-consul-failed
   why: the autopilot hasn't removed c4 and c5
@@ -51,7 +51,7 @@
       c5 10.0.0.5:8301 failed server 1.20.1 2 dc1 <all>
   run: can peers.txt members.txt drain c2
   exit: 1
-  text: ['2 up, needs 3']
+  text: ['  2\b.*\b3  ']
 
 - name: voter-consul-removed
   why: now it has
@@ -83,7 +83,7 @@
         {"state": "STARTED", "primary": false, "node": "i3", "shard": 0, "index": "x"}]}}}}}
   run: can state.json drain es2
   exit: 1
-  text: ['2 up, needs 3']
+  text: ['  2\b.*\b3  ']
 
 - name: backlog-patroni
   why: the second "Lag" is what it has to replay

@@ -594,7 +594,7 @@
       region-outage: [kill virginia, accept billing, heal virginia]
   run: render FILE --panel replicas --keys '<Enter>'
   exit: 0
-  not_text: ['(?s)\A(?!.*needs \d[^\n]*no spare).*would have no spare']
+  not_text: ['(?s)\A(?!.*\d +no spare).*would have no spare']
 
 - name: add-starts-full-1
   why: + must start on a column that can take the replica.

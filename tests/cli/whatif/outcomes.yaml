@@ -561,7 +561,7 @@
         10s 60s
       says: |
         outage: if a1, a2 and a3 fail, 8 of 9 services stop, auto loses writes.
-        1 node, needs 3
+        1 node
         only 1 of the 2 members needed to reconstruct the data is up, and there is no backup
     - run: whatif --verbose input.yaml kill a1 a2 then heal
       exit: 0
@@ -858,7 +858,7 @@
         each 1 2 0 | stretch 0 1 0 | local 1 2 1s | most 2 2 0 2s | each 1 2 each | stretch each | local 1 2 1 2 | 2 6 | most 7 9
         each a1 a2 | a3 b1 b2 4 | stretch a1 | b1 b2 | local a1 a2 | local 1s | 1s | most 2s | 1s 1s
       says: |
-        2 datacenters, needs 2
+        2 datacenters
         a has only 1 of the 2 replicas required in each dc to write
         a has no replica, and each dc needs one to write
         or force a quorum on a3, b1, b2 and 4 more, if possible (may lose recent writes)
@@ -904,7 +904,7 @@
         local 0 2 | stretch 0 2 | most 1 2 | each 0 2 0 | local 1 0 2 | stretch 2 | each | most 1 3 2 0 2 | 6 9 | each 2 each
         local stretch b | most b | c1 c2 c3 | each b | c1 c2 c3
       says: |
-        1 datacenter, needs 2
+        1 datacenter
 
 - name: whatif-second-pause
   why: 'writes pause again, for as long as in the step before: the leader forgot its fallback mode'

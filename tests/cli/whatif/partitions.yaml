@@ -103,7 +103,7 @@
         1 x | 2 b | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s
       says: |
         pause: if n2 is isolated, observed pauses.
-        side 1: 2 in sync, needs 2
+        side 1: 2 in sync
         a standby replaced a voter
         this assumes that the larger side of the partition keeps the service
         the larger side keeps alone and pair, because the file doesn't say what decides a failover

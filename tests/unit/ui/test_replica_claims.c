@@ -252,15 +252,16 @@ static void compare_marks(const struct claim *c, struct compared *n)
 /* Returns whether the cell says that the quorum is there. Sets its numbers, or leaves them. */
 static bool read_quorum(const char *cell, long *ret_up, long *ret_needed)
 {
-	const char *text = strchr(cell, ':') ? strchr(cell, ':') + 2 : cell, *needs = strstr(text, "needs ");
+	const char *text = strchr(cell, ':') ? strchr(cell, ':') + 2 : cell;
+	const char *needs = strstr(text, SAYS_NEEDS);
 
 	if (has(text, "primary") || has(text, "no leader"))
 		return !has(text, "down") && !has(text, "no ");
 	if (needs == text) { /* "needs 2 in each az, one has 1" */
-		*ret_needed = atol(needs + 6);
+		*ret_needed = atol(needs + strlen(SAYS_NEEDS));
 		*ret_up = atol(strstr(text, "has ") + 4);
 	} else {
-		*ret_needed = needs ? atol(needs + 6) : 1;
+		*ret_needed = needs ? atol(needs + strlen(SAYS_NEEDS)) : 1;
 		*ret_up = atol(text + strcspn(text, "0123456789"));
 	}
 	return *ret_up >= *ret_needed;
