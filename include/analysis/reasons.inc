@@ -97,7 +97,7 @@ REASON(JOINING, "{have} new voter[|s] can't acknowledge the change of members, a
 REASON(BLAMING, "the replicas that are up missed writes of each other, so none has them all: they "
        "wait for another one")
 REASON(WAIT_FOR_OLDER, "{have} [replica waits|replicas wait] to start, because {place} left the group "
-       "before the last failure: stop it until the others run, or start {the shard} with "
+       "before the last failure: start {the shard} with "
        "'accept'{command}")
 REASON(WAIT_FOR_OPERATOR,
        "{have} [replica waits|replicas wait] until an operator starts {the shard} with 'accept'{command}")

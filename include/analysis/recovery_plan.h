@@ -59,6 +59,7 @@ struct recovery_step {
 	const char *how;   /* the product's procedure, with commands in backticks; or NULL */
 	const char *manual;     /* the vendor's procedure and page, or NULL */
 	bool may_be_impossible; /* it forces a quorum, and the product isn't known to allow that */
+	bool keeps_leader; /* it promotes a standby to a synchronous replica, and not to the leader */
 	bool has_choice;   /* several survivors have data */
 	bool ends_outage;  /* otherwise, a further step does */
 	struct recovery_loss loss;

@@ -377,6 +377,13 @@ KEY(LOWER_QUORUM, "lower_quorum", BEHAVIOR_WORD, MEMBER(lowers_quorum), .preset 
 		 "Yes ('accept'), if a replica that is in sync can lead. The usual number applies again "
 		 "once enough replicas are back."}))
 
+KEY(FORCE_KEEPS, "force_keeps", BEHAVIOR_WORD, MEMBER(force_keeps_data), .preset = "roles",
+	.help = "What is left when an operator removes the failed members ('accept').",
+	CHOICES(
+		{"roles", false, "All survivors, in their roles."},
+		{"data", true,
+		 "The survivors without the arbiters. If none of them may lead, a follower becomes a voter."}))
+
 KEY(CATCH_UP, "catch_up", BEHAVIOR_WORD, MEMBER(keeps_gaps), .preset = "all",
 	.help = "Which writes a returning replica receives.",
 	CHOICES(

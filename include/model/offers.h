@@ -33,7 +33,17 @@ struct offered_change {
 	const char *const *names; /* of `system` that it is for, ending with NULL; NULL for all */
 };
 
+/* The instructions for an operator, a fork or a managed service. Each text can be NULL. */
+struct product_variant {
+	const char *const *names; /* of `system` that it is for, ending with NULL */
+	const char *how_to_move, *how_to_add, *program;
+	struct offered_setting *hows; /* with the instruction as the value of each key */
+	uint32_t nhows;
+	const struct product_variant *next;
+};
+
 struct offers {
+	const struct product_variant *variants; /* only in a system */
 	struct offered_change *changes;
 	uint32_t nchanges;
 	bool never_moves, never_adds;

@@ -1,4 +1,4 @@
-/* procedures - what a product's manual says to do after a disaster: the key `recovery`. */
+/* procedures - what an operator does after a disaster: the key `recovery`. */
 #ifndef MODEL_PROCEDURES_H
 #define MODEL_PROCEDURES_H
 
@@ -6,9 +6,12 @@
 
 enum procedure {
 	PROCEDURE_PROMOTE,  /* makes another replica the leader */
+	PROCEDURE_ENLIST,   /* lets a standby acknowledge for a leader that still runs */
+	PROCEDURE_START,    /* starts members that wait for an operator */
 	PROCEDURE_FORCE,    /* continues without the majority */
 	PROCEDURE_LOWER,    /* accepts writes with fewer replicas */
 	PROCEDURE_RESTORE,  /* from a backup */
+	PROCEDURE_PREPARE,  /* saves what a restart of a survivor would discard */
 	PROCEDURE_FRESHEST, /* finds the survivor with the latest writes */
 	PROCEDURE_REJOIN,   /* what must happen before the old members return */
 	PROCEDURE_SOURCE,   /* where the manual says all this */
@@ -24,8 +27,9 @@ enum forcing {
 };
 
 struct procedures {
-	const char *of[PROCEDURES]; /* each can be NULL */
+	const char *of[PROCEDURES]; /* a line for each instruction; or NULL */
 	enum forcing forcing;
+	bool covers_restore; /* PROCEDURE_SOURCE also says how to restore a backup */
 	/* Only in a system, which can stand for several products: */
 	const char *const *names;      /* of `system` that they are for, ending with NULL; or NULL */
 	const struct procedures *next; /* for other names */

@@ -59,6 +59,10 @@ struct suggestion;
  * as "nginx" or "Amazon MSK". Returns NULL if the name is unknown or can mean several systems.
  */
 const struct embedded *system_meant_by(const char *name);
+/* Returns the name as its system lists it: "rook" for "Rook-cluster". */
+const char *listed_name_of(const char *name);
+/* Returns whether a name begins with a cloud provider, as "AWS Kafka" does. */
+bool names_cloud_provider(const char *name);
 /*
  * Returns a line "SYSTEM: when to choose it" for each meaning of an ambiguous name, and NULL after
  * them, in the arena. Returns NULL for other names.

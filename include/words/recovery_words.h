@@ -36,6 +36,11 @@ void answer_add_step_costs(struct answer_form *a, const struct recovery_step *st
 
 /* ---- procedure_lines.c ---- */
 
+/* These return the product's instructions, or else general ones, or NULL if the step needs none. */
+const char *preparation_for(const struct recovery_step *step);
+const char *how_to_find_freshest(const struct recovery_step *step);
+const char *follow_up_of(const struct recovery_step *step);
+
 /* These add lines in the order of the work. What they say isn't simulated. */
 
 /* Adds what comes before `n` steps: fencing, and a copy of the survivors' data. */

@@ -1,8 +1,8 @@
 /* recovery_json - a recovery plan and the ways out as JSON */
 #include "report/recovery_json.h"
 
-#include "model/procedures.h"
 #include "report/advice_json.h"
+#include "words/recovery_words.h"
 
 static void json_loss_and_time(struct json *j, struct recovery_loss loss, duration done_after)
 {
@@ -25,7 +25,6 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 		[REMEDY_EMPTY] = "start-empty", [REMEDY_RECREATE] = "recreate",
 	};
 	const struct service *sv = &j->model->services[step->service];
-	const char *const *stated = procedures_of(sv)->of;
 
 	json_add(j, "{step: %u, do: %s, service: name %u, shards: %u, on: [", step->stage + 1,
 	         remedies[step->remedy], sv->name, step->nshards);
@@ -35,9 +34,8 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 	json_loss_and_time(j, step->loss, step->done_after);
 	json_add(j, "time_assumed: ?!%d", step->is_time_assumed);
 	json_advice_members(j, &step->advice);
-	if (step->remedy == REMEDY_PROMOTE || step->remedy == REMEDY_FORCE)
-		json_add(j, "freshest: ?%s, rejoin: ?%s", stated[PROCEDURE_FRESHEST],
-		         stated[PROCEDURE_REJOIN]);
+	json_add(j, "prepare: ?%s, freshest: ?%s, rejoin: ?%s", preparation_for(step),
+	         how_to_find_freshest(step), follow_up_of(step));
 	json_add(j, "source: ?%s}", step->manual);
 }
 

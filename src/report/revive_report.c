@@ -34,11 +34,17 @@ static void print_plan(FILE *out, const struct revive_report *r)
 	answer_print(out, &a, r->look);
 }
 
+static bool has_more_than_start_command(const struct recovery_step *step)
+{
+	return (step->how || step->manual) &&
+	       !step->advice.model->services[step->service].sem.start_command;
+}
+
 /* Returns whether the plan only has the starts that are listed above it. */
 static bool repeats_revival(const struct revive_report *r)
 {
 	VEC_EACH(step, &r->plan->steps)
-		if (step->remedy > REMEDY_START)
+		if (step->remedy > REMEDY_START || has_more_than_start_command(step))
 			return false;
 	return r->revivals->all.len && !brings_anything_back(r->revivals) && !r->revivals->stay_down;
 }

@@ -36,7 +36,7 @@ recovery:
     force: never
 offers:
   source: "Amazon Aurora User Guide, High availability for Amazon Aurora"
-  move: add a reader there, fail over if needed, then delete the old one
+  move: add a reader there, wait until it is available, fail over if needed, then delete the old one
   add: add a reader; in another region, that needs a global database
   most_voters: 16
   within: region

@@ -28,7 +28,7 @@ operator: 30m                     # without service-managed failover; assumed
 relay: region
 offers:
   source: "Azure Cosmos DB documentation, consistency levels, managing consistency, and managing an account"
-  move: add the new region, fail over if needed, then remove the old one
+  move: add the new region, wait until it is available, fail over if needed, then remove the old one
   add: add the region to the account
   changes:
     - set: {consistency: Strong}

@@ -86,10 +86,10 @@ repair:
   full: one OSD at 95% stops the writes of all pools
   speed: 75MB/s                   # one backfill at a time, with half of a hard disk
 recovery:
-  source: "Ceph documentation, Pools"
+  source: "Ceph documentation, Pools, min_size"
 offers:
   source: "ceph/ceph doc/rados/operations/erasure-code.rst (the profile of a pool is fixed)"
-  move: change the CRUSH map or rule; Ceph moves the data
+  move: change the CRUSH map or rule, and wait until all placement groups are active+clean
   add: never
   changes:
     - set: {k: 4, m: 2}

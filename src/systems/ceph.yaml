@@ -86,11 +86,20 @@ repair:
   full: one OSD at 95% stops the writes of all pools
   speed: 75MB/s                   # one backfill at a time, with half of a hard disk
 recovery:
-  source: "Ceph documentation, Pools"
+  - for: [rook, rook-ceph]
+    source: "change min_size in spec.parameters of the CephBlockPool, or of the pool in its CephFilesystem or CephObjectStore; Rook documentation, CephBlockPool CRD"
+  - source: "Ceph documentation, Pools, min_size"
 offers:
   source: "ceph/ceph doc/rados/operations/pools.rst and stretch-mode.rst (CRUSH rules)"
-  move: change the CRUSH map or rule; Ceph moves the data
+  move: change the CRUSH map or rule, and wait until all placement groups are active+clean
   add: add OSDs there; the pool's size sets the copies
+  variants:
+    - for: [rook, rook-ceph]
+      move: change the CephCluster's storage or the CephBlockPool's failureDomain, and wait until all placement groups are active+clean
+      add: add the node to the CephCluster's storage; replicated.size sets the copies
+      how:
+        size: change replicated.size of the CephBlockPool, CephFilesystem or CephObjectStore
+        min_size: change parameters.min_size of the CephBlockPool, CephFilesystem or CephObjectStore
   changes:
     - set: {size: 3}
       against: [outage, loss]

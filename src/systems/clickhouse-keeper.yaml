@@ -11,7 +11,7 @@ notes:
   - Use three or five servers, as for ZooKeeper. An observer is a learner.
   - Without Keeper, replicated tables are read-only. Selects continue, but inserts, merges and distributed DDL fail.
   - Avoid running Keeper on the same machines as the tables. If two of three machines fail, the third has all data but can't accept inserts.
-  - If the majority is permanently lost, use forced recovery (--force-recovery), which is `accept` here. It may lose recent writes.
+  - If the majority is permanently lost, a forced recovery is `accept` here. It may lose recent writes.
   - Sessions end after 30 s. The locks of a failed replica are released only then.
 assumes:
   - text: writes are on disk
@@ -36,5 +36,5 @@ recovery:
   force: manual
 offers:
   source: "ClickHouse documentation, ClickHouse Keeper; ClickHouse/ClickHouse tests/integration/test_keeper_nodes_move"
-  move: start a server there, and change raft_configuration on the others
+  move: add a server to raft_configuration, start it, wait until it has caught up, then remove the old one
   add: add the server to raft_configuration

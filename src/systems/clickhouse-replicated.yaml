@@ -49,7 +49,7 @@ start_empty: accept               # create the table again; lost parts are only 
 repair: none
 offers:
   source: "ClickHouse documentation, data replication and insert_quorum; the MergeTree settings in its source"
-  move: create the table there, let it catch up, then drop the old replica
+  move: create the table there, wait until it has caught up, then drop the old replica
   add: create the table there with the same Keeper path
   changes:
     - set: {insert_quorum: 2}

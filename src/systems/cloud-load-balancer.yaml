@@ -12,5 +12,5 @@ notes:
   - The notes on load-balancer also apply.
 offers:
   source: "a pattern, not a product"
-  move: change the zones or regions that it runs in
+  move: add the new zone or region, wait until it is healthy, then remove the old one
   add: run it there, too

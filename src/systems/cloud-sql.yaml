@@ -9,9 +9,11 @@ notes:
   - A replica in another region is asynchronous, and a person promotes it.
 detect: 10s             # assumed part of the 60 s
 elect: 50s
+recovery:
+  source: "Cloud SQL documentation, Promote replicas for regional migration or disaster recovery"
 offers:
   source: "Google Cloud, Cloud SQL, Enable and disable high availability, and Replication in Cloud SQL"
-  move: change the primary or secondary zone of the instance
+  move: change the primary or secondary zone of the instance, and wait until the operation is done
   add: set --availability-type=REGIONAL, or create a read replica
   most_voters: 2
   within: region

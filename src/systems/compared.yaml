@@ -72,7 +72,7 @@ galera:
   agree: 25
   optimistic: 2
   pessimistic: 0
-  differences: ["Optimistic: If all servers fail while garbd keeps running, they can't rejoin until you stop garbd, delete its gvwstate.dat, and bootstrap a server. The arbiter's state isn't modeled.", "Optimistic: On a busy machine, writes can take 7 to 21 s to resume after a restart. Pauses don't include process startup time."]
+  differences: ["Optimistic: If all servers fail while garbd keeps running, they can't rejoin until an operator starts a new cluster. The arbiter's state isn't modeled.", "Optimistic: On a busy machine, writes can take 7 to 21 s to resume after a restart. Pauses don't include process startup time."]
 garage:
   product: "Garage 2.2.0"
   scenarios: 6

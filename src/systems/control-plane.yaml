@@ -15,9 +15,10 @@ assumes:
   - {text: "a vote on each of the $(replicas) machines; a control plane usually has 3 (replication_factor)", copies: 3}
 recovery:
   - for: [kubernetes-control-plane, k8s-control-plane]
-    source: "etcd documentation 3.6, Disaster recovery"
+    source: "Kubernetes documentation, Operating etcd clusters for Kubernetes; etcd documentation, Disaster recovery, with its revision bump"
     force: manual
+    restore: manual
 offers:
   source: "a pattern, not a product"
-  move: join a new server, then remove the old one
+  move: join a new server, wait until it is a voter and has caught up, then remove the old one
   add: join another server to the control plane

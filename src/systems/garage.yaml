@@ -33,7 +33,7 @@ resume: 25s                       # until requests no longer wait for nodes that
 repair: none
 offers:
   source: "deuxfleurs-org/garage doc/book, configuration.md and layout.md"
-  move: garage layout assign and remove, then garage layout apply
+  move: garage layout assign, remove and apply; wait until the data has moved before you stop the old node
   add: garage layout assign and apply; changing the copies is unsupported
   changes:
     - set: {consistency_mode: consistent}

@@ -57,7 +57,7 @@ blame: stale                      # each brick keeps marks (trusted.afr) for tho
 repair: none
 offers:
   source: "Gluster documentation, Arbiter volumes and quorum options; the usage and tests of add-brick and replace-brick"
-  move: gluster volume replace-brick VOLUME OLD NEW commit force
+  move: gluster volume replace-brick VOLUME OLD NEW commit force, then wait until heal info lists no entries
   add: gluster volume add-brick VOLUME replica N BRICK
   tiebreaker: arbiter
   add_tiebreaker: gluster volume add-brick VOLUME replica 3 arbiter 1 BRICK

@@ -42,5 +42,5 @@ repair:
   needs: data
 offers:
   source: "Apache Hadoop documentation, DataNode Admin Guide, and setrep (it ignores erasure-coded files)"
-  move: start a datanode there, then decommission the old one
+  move: start a datanode there, decommission the old one, and wait until that is Decommissioned
   add: never

@@ -49,7 +49,7 @@ fencing: none
 lag: $replica_lag_time
 offers:
   source: "Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
-  move: kafka-reassign-partitions.sh --execute
+  move: kafka-reassign-partitions.sh --execute, then wait until --verify reports it as completed
   add: add the broker to the replicas with kafka-reassign-partitions.sh
   changes:
     - set: {acks: all, min.insync.replicas: 2}

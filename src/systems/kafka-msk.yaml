@@ -33,7 +33,7 @@ assumes:
     source: "Amazon MSK Developer Guide, Default Amazon MSK configuration (2 in three zones)"
 offers:
   source: "AWS CloudFormation User Guide, AWS::MSK::Cluster BrokerNodeGroupInfo (other subnets replace the cluster); Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
-  move: reassign the partitions; another zone needs a new cluster
+  move: reassign the partitions, and wait until the new replicas are in sync; another zone needs a new cluster
   add: reassign the partitions; another zone needs a new cluster
   within: region
   changes:
@@ -43,7 +43,7 @@ offers:
       cost: writes wait for the followers
     - set: {min.insync.replicas: 2}
       against: [loss, lag]
-      how: kafka-configs.sh --alter --add-config min.insync.replicas=2
+      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
       cost: writes stop with fewer than two replicas in sync
     - set: {replication_factor: 3}
       against: [outage, loss]
@@ -55,11 +55,11 @@ offers:
       cost: a partition waits for a replica that was in sync
     - set: {min.insync.replicas: 2}
       against: [outage]
-      how: kafka-configs.sh --alter --add-config min.insync.replicas=2
+      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
       cost: new writes may have only two copies
       weakens: true
     - set: {min.insync.replicas: 1}
       against: [outage]
-      how: kafka-configs.sh --alter --add-config min.insync.replicas=1
+      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=1
       cost: new writes may have a single copy
       weakens: true

@@ -16,12 +16,12 @@ failover: auto
 promote: 1s             # not published
 offers:
   source: "confluentinc/examples multiregion, tutorial and scripts; Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
-  move: change the replica placement, then reassign the partitions
+  move: change the replica placement, reassign the partitions, and wait until the new replicas have caught up
   add: change the replica placement, then reassign the partitions
   changes:
     - set: {min.insync.replicas: 3}
       against: [loss, lag]
-      how: kafka-configs.sh --alter --add-config min.insync.replicas=3
+      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3
       cost: writes stop with fewer than three replicas in sync
     - set: {unclean.leader.election.enable: false}
       against: [loss]
@@ -29,6 +29,6 @@ offers:
       cost: a partition waits for a replica that was in sync
     - set: {min.insync.replicas: 2}
       against: [outage]
-      how: kafka-configs.sh --alter --add-config min.insync.replicas=2
+      how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
       cost: new writes may have only two copies
       weakens: true

@@ -81,7 +81,7 @@ start_empty: accept
 repair: none
 offers:
   source: "MinIO documentation, Erasure Coding and Node Failure Recovery"
-  move: replace the server, keep its host name, and let it heal
+  move: replace the server, keep its host name, and wait until it has healed
   add: never
   changes:
     - set: {parity: 2}

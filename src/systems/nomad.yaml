@@ -34,7 +34,10 @@ elect: 1s
 handover: none
 handover_command: nomad operator raft transfer-leadership -peer-id=ID
 repair: none
+recovery:
+  source: "Nomad documentation, Outage recovery, Manual recovery using peers.json"
+  force: manual
 offers:
   source: "HashiCorp Nomad documentation, server join and server force-leave"
-  move: join a new server, then remove the old one
+  move: join a new server, wait until it is a voter and has caught up, then remove the old one
   add: start a server there, and run nomad server join

@@ -5,21 +5,22 @@
 
 /* ---- one change ---- */
 
-static void read_settings(struct product_reader *r, const struct yaml_node *node,
-                          struct offered_change *ret)
+/* Returns their number. */
+static uint32_t read_settings(struct product_reader *r, const struct yaml_node *node,
+                              struct offered_setting **ret)
 {
 	CLEANUP(vec_release) VEC(struct offered_setting) all = {0};
 
 	if (!is_of_kind(r, node, YAML_MAPPING, "a mapping of a service's keys"))
-		return;
+		return 0;
 	YAML_EACH(key, node) {
 		const char *name = product_text(r, key), *value = product_text(r, key->value);
 
 		if (name && value)
 			vec_push(&all, (struct offered_setting){name, value, NULL});
 	}
-	ret->settings = ARENA_COPY(r->arena, &all);
-	ret->nsettings = (uint32_t)all.len;
+	*ret = ARENA_COPY(r->arena, &all);
+	return (uint32_t)all.len;
 }
 
 static ailment_set read_ailments(struct product_reader *r, const struct yaml_node *node)
@@ -42,7 +43,7 @@ static void read_change_key(struct product_reader *r, const struct yaml_node *ke
 	switch (
 		index_of_key(r, key, WORDS("set", "against", "how", "cost", "voters", "for", "weakens"))) {
 	case SET:
-		read_settings(r, value, ret);
+		ret->nsettings = read_settings(r, value, &ret->settings);
 		break;
 	case AGAINST:
 		ret->against = read_ailments(r, value);
@@ -87,6 +88,53 @@ static void read_changes(struct product_reader *r, const struct yaml_node *node,
 	ret->nchanges = (uint32_t)all.len;
 }
 
+/* ---- variants ---- */
+
+static void read_variant_key(struct product_reader *r, const struct yaml_node *key,
+                             struct product_variant *ret)
+{
+	enum { FOR, MOVE, ADD, HOW, PROGRAM };
+
+	switch (index_of_key(r, key, WORDS("for", "move", "add", "how", "program"))) {
+	case FOR:
+		ret->names = product_texts(r, key->value).at;
+		break;
+	case MOVE:
+		ret->how_to_move = product_text(r, key->value);
+		break;
+	case ADD:
+		ret->how_to_add = product_text(r, key->value);
+		break;
+	case HOW:
+		ret->nhows = read_settings(r, key->value, &ret->hows);
+		break;
+	case PROGRAM:
+		ret->program = product_text(r, key->value);
+		break;
+	default:
+		break;
+	}
+}
+
+static void read_variants(struct product_reader *r, const struct yaml_node *node,
+                          struct offers *ret)
+{
+	const struct product_variant **end = &ret->variants;
+
+	if (!is_of_kind(r, node, YAML_LIST, "a list of variants"))
+		return;
+	YAML_EACH(item, node) {
+		struct product_variant *variant = arena_alloc(r->arena, sizeof(*variant));
+
+		if (!is_of_kind(r, item, YAML_MAPPING, "a mapping with keys such as 'for' and 'move'"))
+			continue;
+		YAML_EACH(key, item)
+			read_variant_key(r, key, variant);
+		*end = variant;
+		end = &variant->next;
+	}
+}
+
 /* ---- where replicas can be ---- */
 
 static uint32_t read_most_voters(struct product_reader *r, const struct yaml_node *node)
@@ -105,10 +153,10 @@ static uint32_t read_most_voters(struct product_reader *r, const struct yaml_nod
 static void read_offers_key(struct product_reader *r, const struct yaml_node *key,
                             struct offers *ret)
 {
-	enum { CHANGES, MOVE, ADD, ADD_TIEBREAKER, TIEBREAKER, MOST_VOTERS, WITHIN };
-	static const char *const keys[] = {"changes",        "move",       "add",
-	                                   "add_tiebreaker", "tiebreaker", "most_voters",
-	                                   "within",         "source",     NULL};
+	enum { CHANGES, MOVE, ADD, ADD_TIEBREAKER, TIEBREAKER, MOST_VOTERS, WITHIN, VARIANTS };
+	static const char *const keys[] = {"changes",    "move",        "add",    "add_tiebreaker",
+	                                   "tiebreaker", "most_voters", "within", "variants",
+	                                   "source",     NULL};
 	const struct yaml_node *value = key->value;
 
 	switch (index_of_key(r, key, keys)) {
@@ -130,6 +178,9 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		ret->has_tiebreaker = true;
 		ret->tiebreaker = ROLE_WITNESS +
 		                  product_word(r, "tiebreaker", value, WORDS("witness", "arbiter"));
+		break;
+	case VARIANTS:
+		read_variants(r, value, ret);
 		break;
 	case MOST_VOTERS:
 		ret->most_voters = read_most_voters(r, value);

@@ -65,7 +65,7 @@ operator: 30m           # time until an operator decides: set your own
 confirm: chosen         # synchronous_standby_names has one of the standbys
 offers:
   source: "patroni/patroni docs/dynamic_configuration.rst (ttl is at least 20) and replication_modes.rst; the options of patronictl"
-  move: start Patroni there, let it catch up, then stop the old member
+  move: start Patroni there, wait until it has caught up, then stop the old member
   add: start Patroni there with the same scope
   changes:
     - set: {synchronous_node_count: 2}

@@ -57,10 +57,38 @@ handover_command: stop writes, promote a synchronous standby, and let the old pr
 move_command: none
 repair: none
 recovery:
-  source: "PostgreSQL documentation: pg_ctl, pg_rewind, Log-Shipping Standby Servers"
+  - for: [postgres-sync]
+    source: "PostgreSQL documentation, Log-Shipping Standby Servers, and Failover"
+    tested: PostgreSQL 15
+    freshest: |-
+      let each survivor replay all that it has: `psql -c 'ALTER SYSTEM SET recovery_min_apply_delay = 0' -c 'SELECT pg_reload_conf()' -c 'SELECT pg_wal_replay_resume()'`
+      on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'"`
+    promote: |-
+      on the freshest, keep at least this much WAL until you have new replication slots: `psql -c "ALTER SYSTEM SET wal_keep_size = '1GB'" -c 'SELECT pg_reload_conf()'`
+      on each other survivor, show its connection: `psql -Atc 'SHOW primary_conninfo'`
+      set it there again, with the freshest as the host: `psql -c "ALTER SYSTEM SET primary_conninfo = 'CONNINFO'" -c "ALTER SYSTEM SET primary_slot_name = ''" -c 'SELECT pg_reload_conf()'`
+      wait until their numbers reach that of the freshest; if one logs that WAL was removed, stop it, and treat it as an old member
+      promote the freshest: `psql -c 'SELECT pg_promote(true, 3600)'`
+      on the primary, list the standbys, and repeat that until they are just the survivors: `psql -Atc 'SELECT quote_ident(application_name) FROM pg_stat_replication'`
+      if there are any, let commits wait for as many as before, or for all if fewer are left: `psql -c "ALTER SYSTEM SET synchronous_standby_names = 'ANY COUNT (NAMES)'" -c 'SELECT pg_reload_conf()'`
+      if there are none, let it commit alone: `psql -c "ALTER SYSTEM SET synchronous_standby_names = ''" -c 'SELECT pg_reload_conf()'`
+      send clients to the new primary
+    rejoin: |-
+      on each old member, move the data directory aside before PostgreSQL starts
+      as PostgreSQL's user, copy the primary, with the member's own application_name in CONNINFO: `pg_basebackup -d 'CONNINFO' -D DATA -R -c fast`
+      drop the slot and the delay that came with the copy: `printf "primary_slot_name = ''\nrecovery_min_apply_delay = 0\n" >>DATA/postgresql.auto.conf`
+      start it, and wait until the primary lists it as streaming: `psql -Atc 'SELECT application_name, state FROM pg_stat_replication'`
+    enlist: |-
+      on the primary, list the standbys, and repeat that until they are just the survivors: `psql -Atc 'SELECT quote_ident(application_name) FROM pg_stat_replication'`
+      let commits wait for as many as before: `psql -c "ALTER SYSTEM SET synchronous_standby_names = 'ANY COUNT (NAMES)'" -c 'SELECT pg_reload_conf()'`
+    lower: |-
+      on the primary, list the standbys, and repeat that until they are just the survivors: `psql -Atc 'SELECT quote_ident(application_name) FROM pg_stat_replication'`
+      if there are any, let commits wait for that many: `psql -c "ALTER SYSTEM SET synchronous_standby_names = 'ANY COUNT (NAMES)'" -c 'SELECT pg_reload_conf()'`
+      if there are none, let it commit alone: `psql -c "ALTER SYSTEM SET synchronous_standby_names = ''" -c 'SELECT pg_reload_conf()'`
+  - source: "PostgreSQL documentation, Log-Shipping Standby Servers, and Failover"
 offers:
   source: "PostgreSQL documentation, synchronous_standby_names; pg_basebackup --help; patroni/patroni docs/dynamic_configuration.rst"
-  move: set up a standby there, then retire the old server
+  move: set up a standby there, wait until it has caught up, list it in synchronous_standby_names, then retire the old server
   add: pg_basebackup -R, then list it in synchronous_standby_names
   changes:
     - set: {system: postgres-patroni-strict}

@@ -11,15 +11,26 @@ static void read_force(struct product_reader *r, const struct yaml_node *value,
 		ret->of[PROCEDURE_FORCE] = product_text(r, value);
 }
 
+static void read_restore(struct product_reader *r, const struct yaml_node *value,
+                         struct procedures *ret)
+{
+	ret->covers_restore = true;
+	if (!yaml_is(value, "manual"))
+		ret->of[PROCEDURE_RESTORE] = product_text(r, value);
+}
+
 static void read_procedure(struct product_reader *r, const struct yaml_node *key,
                            struct procedures *ret)
 {
 	enum { FOR = PROCEDURES };
 	static const char *const keys[] = {
 		[PROCEDURE_PROMOTE] = "promote",
+		[PROCEDURE_ENLIST] = "enlist",
+		[PROCEDURE_START] = "start",
 		[PROCEDURE_FORCE] = "force",
 		[PROCEDURE_LOWER] = "lower",
 		[PROCEDURE_RESTORE] = "restore",
+		[PROCEDURE_PREPARE] = "prepare",
 		[PROCEDURE_FRESHEST] = "freshest",
 		[PROCEDURE_REJOIN] = "rejoin",
 		[PROCEDURE_SOURCE] = "source",
@@ -33,6 +44,8 @@ static void read_procedure(struct product_reader *r, const struct yaml_node *key
 		ret->names = product_texts(r, key->value).at;
 	else if (which == PROCEDURE_FORCE)
 		read_force(r, key->value, ret);
+	else if (which == PROCEDURE_RESTORE)
+		read_restore(r, key->value, ret);
 	else if (which >= 0)
 		ret->of[which] = product_text(r, key->value);
 }

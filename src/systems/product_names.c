@@ -22,31 +22,53 @@ const char *const basic_systems[] = {
 
 #define LONGEST_NAME 40
 
-const char *without_vendor(const char *name)
+static const char *const providers[] = {"amazon", "aws",       "azure", "gcp",
+                                        "google", "microsoft", NULL};
+
+static const char *without_first_word(const char *name, const char *const *words)
 {
 	static const char separators[] = " -_";
-	static const char *const vendors[] = {
-		"amazon", "apache", "aws", "azure", "gcp", "google", "grafana", "hashicorp", "microsoft",
-	};
 	const size_t len = strcspn(name, separators);
 
-	ARRAY_EACH(vendor, vendors, COUNT_OF(vendors))
-		if (name[len] && strlen(*vendor) == len && !ascii_ncasecmp(name, *vendor, len))
+	for (; *words; words++)
+		if (name[len] && strlen(*words) == len && !ascii_ncasecmp(name, *words, len))
 			return name + len + strspn(name + len, separators);
 	return name;
 }
 
+bool names_cloud_provider(const char *name)
+{
+	return without_first_word(name, providers) != name;
+}
+
+const char *without_vendor(const char *name)
+{
+	if (names_cloud_provider(name))
+		return without_first_word(name, providers);
+	return without_first_word(name, WORDS("apache", "grafana", "hashicorp"));
+}
+
 /* ---- what a name means ---- */
 
-static const struct embedded *find_by_any_name(const char *name)
+struct meaning {
+	const struct embedded *system; /* or NULL */
+	const char *name;              /* as the system lists it */
+};
+static const struct meaning no_meaning;
+
+static struct meaning find_by_any_name(const char *name)
 {
 	for (const struct embedded *b = builtin_systems; b->name; b++)
 		if (is_same_word(b->name, name))
-			return b;
-	for (const struct embedded *b = builtin_systems; b->name; b++)
-		if (product_has_name(product_of(b), name))
-			return b;
-	return NULL;
+			return (struct meaning){b, b->name};
+	for (const struct embedded *b = builtin_systems; b->name; b++) {
+		const struct text_array *names = &product_of(b)->names;
+
+		ARRAY_EACH(listed, names->at, names->n)
+			if (is_same_word(*listed, name))
+				return (struct meaning){b, *listed};
+	}
+	return no_meaning;
 }
 
 static bool has_versions(const struct embedded *system)
@@ -70,7 +92,7 @@ static bool differs_between_versions(const struct embedded *system)
 }
 
 /* Finds the system for a name such as "nginx 1.25", unless results depend on the version. */
-static const struct embedded *find_without_version(const char *name)
+static struct meaning find_without_version(const char *name)
 {
 	const size_t len = strcspn(name, "0123456789");
 	const char *version = name + len;
@@ -78,15 +100,15 @@ static const struct embedded *find_without_version(const char *name)
 
 	if (len < 2 || len > LONGEST_NAME || !strchr(" :-", name[len - 1]) ||
 	    version[strspn(version, "0123456789.x")])
-		return NULL;
+		return no_meaning;
 	memcpy(product, name, len - 1);
 	product[len - 1] = '\0';
-	const struct embedded *system = *version ? find_by_any_name(product) : NULL;
-	return differs_between_versions(system) ? NULL : system;
+	const struct meaning found = *version ? find_by_any_name(product) : no_meaning;
+	return differs_between_versions(found.system) ? no_meaning : found;
 }
 
 /* Finds the system for a name such as "etcd-cluster", unless a provider sells it in tiers. */
-static const struct embedded *find_without_suffix(const char *name)
+static struct meaning find_without_suffix(const char *name)
 {
 	static const char *const suffixes[] = {"cluster", "ensemble", "server", "servers", "ha"};
 	const char *dash = strrchr(name, '-');
@@ -94,22 +116,34 @@ static const struct embedded *find_without_suffix(const char *name)
 
 	if (!dash || dash - name > LONGEST_NAME ||
 	    !has_same_word(&(struct text_array){suffixes, COUNT_OF(suffixes)}, dash + 1))
-		return NULL;
+		return no_meaning;
 	memcpy(product, name, (size_t)(dash - name));
 	product[dash - name] = '\0';
-	const struct embedded *system = find_by_any_name(product);
-	return system && !system_has_keyword(system, "managed") ? system : NULL;
+	const struct meaning found = find_by_any_name(product);
+	return found.system && !system_has_keyword(found.system, "managed") ? found : no_meaning;
+}
+
+static struct meaning find_meaning(const char *name)
+{
+	struct meaning found = find_by_any_name(name);
+
+	if (!found.system)
+		found = find_by_any_name(without_vendor(name));
+	if (!found.system)
+		found = find_without_suffix(without_vendor(name));
+	return found.system ? found : find_without_version(without_vendor(name));
 }
 
 const struct embedded *system_meant_by(const char *name)
 {
-	const struct embedded *system = find_by_any_name(name);
+	return find_meaning(name).system;
+}
 
-	if (!system)
-		system = find_by_any_name(without_vendor(name));
-	if (!system)
-		system = find_without_suffix(without_vendor(name));
-	return system ? system : find_without_version(without_vendor(name));
+const char *listed_name_of(const char *name)
+{
+	const struct meaning found = find_meaning(name);
+
+	return found.system ? found.name : without_vendor(name);
 }
 
 void system_offer_names(struct suggestion *s)
@@ -140,7 +174,7 @@ static bool lists_name(const struct yaml_node *names, const char *name)
 		if (is_same_word(listed->text, name))
 			return true;
 		/* the vendor can settle it, as in "azure-redis" */
-		if (is_same_word(listed->text, without_vendor(name)) && !find_by_any_name(name))
+		if (is_same_word(listed->text, without_vendor(name)) && !find_by_any_name(name).system)
 			return true;
 	}
 	return false;

@@ -22,5 +22,5 @@ recovery:
   force: manual
 offers:
   source: "redis/redis-doc docs/management/scaling.md"
-  move: run CLUSTER FAILOVER on a replica there
+  move: wait until a replica there has caught up, then run CLUSTER FAILOVER on it
   add: add a master there, and give it slots

@@ -34,9 +34,25 @@ rebuild: 0
 leader: none
 repair: none
 recovery:
-  source: "Redis documentation: REPLICAOF, Reconfiguring Sentinel at Runtime"
-  force: manual
+  - for: [redis-sentinels]
+    source: "Redis documentation, REPLICAOF, and Reconfiguring Sentinel at Runtime"
+    tested: Redis 7.0.15
+    prepare: |-
+      before any restart, wait until each surviving replica's slave_repl_offset reaches its slave_read_repl_offset, and note it: `redis-cli INFO replication`
+      write each survivor's data to its disk: `redis-cli SAVE`
+    force: |-
+      on each surviving sentinel, forget the old members: `redis-cli -p 26379 SENTINEL REMOVE NAME`
+      if no survivor is a primary, promote the one with the highest slave_repl_offset: `redis-cli REPLICAOF NO ONE && redis-cli CONFIG REWRITE`
+      point each other survivor to the primary: `redis-cli REPLICAOF IP 6379 && redis-cli CONFIG REWRITE`
+      on each sentinel, monitor the primary, with a majority of the surviving sentinels as QUORUM: `redis-cli -p 26379 SENTINEL MONITOR NAME IP 6379 QUORUM`
+      set each of your options again, such as auth-pass: `redis-cli -p 26379 SENTINEL SET NAME OPTION VALUE`
+    rejoin: |-
+      before an old server starts, put this in place of any replicaof in its redis.conf: `replicaof IP 6379`
+      before an old sentinel starts, replace the lines about NAME in its sentinel.conf with your options and: `sentinel monitor NAME IP 6379 QUORUM`
+      start them, and set the original quorum on each sentinel: `redis-cli -p 26379 SENTINEL SET NAME quorum QUORUM`
+  - source: "Redis documentation, REPLICAOF, and Reconfiguring Sentinel at Runtime"
+    force: manual
 offers:
   source: "Redis documentation, High availability with Redis Sentinel"
-  move: start a sentinel there, stop the old one, then SENTINEL RESET
+  move: start a sentinel there, wait until the others list it, stop the old one, then SENTINEL RESET
   add: start a sentinel there that monitors the same primary

@@ -33,6 +33,10 @@ offers:
   source: "Amazon S3 User Guide, replicating objects"
   move: never
   add: never
+  variants:
+    - for: [gcs, cloud-storage]
+      how:
+        system: replicate the bucket to another region, with its existing objects
   changes:
     - set: {system: s3-crr}
       against: [outage, loss, pause]

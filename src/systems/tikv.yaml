@@ -70,7 +70,7 @@ recovery:
   force: manual
 offers:
   source: "TiDB documentation, tiup cluster scale-out and scale-in, and max-replicas"
-  move: tiup cluster scale-out, then scale-in
+  move: tiup cluster scale-out, then scale-in, and wait until the old store is Tombstone
   add: tiup cluster scale-out; max-replicas sets the copies
   changes:
     - set: {max-replicas: 3}

@@ -46,3 +46,5 @@ assumes:
     effect: the pause is longer or shorter
     source: "valkey-io/valkey src/config.c (15000)"
 handover_command: valkey-cli -h REPLICA CLUSTER FAILOVER
+recovery:
+  source: "Valkey documentation, CLUSTER FAILOVER"

@@ -49,3 +49,5 @@ assumes:
     effect: the pause is longer or shorter
     source: "valkey-io/valkey sentinel.conf (30000)"
 handover_command: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow
+recovery:
+  source: "Valkey documentation, REPLICAOF, and Reconfiguring Sentinel at Runtime"

@@ -21,9 +21,31 @@ static bool is_managed(const struct recovery_step *step)
 	return step->advice.model->services[step->service].regional;
 }
 
+/* Returns whether the step makes a new leader or a new cluster out of the survivors. */
+static bool uses_survivors(const struct recovery_step *step)
+{
+	if (step->remedy == REMEDY_START)
+		return step->how && !step->advice.model->services[step->service].sem.start_command;
+	return (step->remedy == REMEDY_PROMOTE && !step->keeps_leader) || step->remedy == REMEDY_FORCE;
+}
+
 static bool continues_with_survivors(const struct recovery_step *step)
 {
-	return (step->remedy == REMEDY_PROMOTE || step->remedy == REMEDY_FORCE) && has_data(step);
+	return uses_survivors(step) && has_data(step);
+}
+
+const char *preparation_for(const struct recovery_step *step)
+{
+	return uses_survivors(step) ? stated(step, PROCEDURE_PREPARE) : NULL;
+}
+
+const char *how_to_find_freshest(const struct recovery_step *step)
+{
+	if (uses_survivors(step) && stated(step, PROCEDURE_FRESHEST))
+		return stated(step, PROCEDURE_FRESHEST);
+	if (continues_with_survivors(step) && !is_managed(step))
+		return "which survivor has the latest writes, and continue with that one";
+	return NULL;
 }
 
 static const char *risk_of(const struct recovery_step *step)
@@ -37,18 +59,26 @@ static const char *risk_of(const struct recovery_step *step)
 	return NULL;
 }
 
+/* An export doesn't say who manages the cluster. */
+static const char *caution_about_operators(const struct recovery_step *step)
+{
+	if (!step->how || !step->advice.model->is_imported)
+		return NULL;
+	return "if an operator or a provider manages it, follow their manual instead of these commands";
+}
+
 static const char *freshest_of(const struct recovery_step *step)
 {
-	const char *own = stated(step, PROCEDURE_FRESHEST);
-
-	if (step->remedy == REMEDY_START && (step->how || step->manual) && step->has_choice &&
+	/* a file's own procedure may build on this text; tested ones work without it */
+	if (continues_with_survivors(step) && stated(step, PROCEDURE_FRESHEST) &&
+	    !stated(step, PROCEDURE_TESTED))
+		return stated(step, PROCEDURE_FRESHEST);
+	if (!step->has_choice || is_managed(step))
+		return NULL;
+	if (step->remedy == REMEDY_START && !uses_survivors(step) && (step->how || step->manual) &&
 	    !step->advice.model->services[step->service].sem.returns_without)
 		return "start with the member that has the latest writes";
-	if (!continues_with_survivors(step))
-		return NULL;
-	if (step->has_choice && !is_managed(step))
-		return own ? own : "which survivor has the latest writes, and continue with that one";
-	return step->loss.bound == DURATION_NONE ? own : NULL;
+	return how_to_find_freshest(step);
 }
 
 static const char *how_of(const struct recovery_step *step)
@@ -58,16 +88,16 @@ static const char *how_of(const struct recovery_step *step)
 	return "no procedure is known: check that the product's manual has one";
 }
 
-static const char *rejoin_of(const struct recovery_step *step)
+const char *follow_up_of(const struct recovery_step *step)
 {
 	const char *own = stated(step, PROCEDURE_REJOIN);
 
 	if (step->remedy == REMEDY_LOWER)
 		return "raise the quorum again once there are enough replicas";
-	if (!needs_fencing(step->remedy))
-		return NULL;
-	if (own && step->remedy <= REMEDY_FORCE)
+	if (own && uses_survivors(step))
 		return own;
+	if (!needs_fencing(step->remedy) || step->keeps_leader)
+		return NULL;
 	return "rebuild the old members before clients can reach them";
 }
 
@@ -103,6 +133,36 @@ static void add_instructions(struct answer_form *a, enum answer_label label, con
 	}
 }
 
+/* Adds each text once, with the services that it is for. */
+static void add_shared_texts(struct answer_form *a, enum answer_label label,
+                             const struct recovery_step *steps, size_t n,
+                             const char *(*text_of)(const struct recovery_step *))
+{
+	enum { MOST_SERVICES = 20 };
+	CLEANUP(free_pointer) bool *is_said = xcalloc(n + 1, sizeof(bool));
+
+	for (size_t first = 0; first < n; first++) {
+		const char *text = text_of(&steps[first]);
+		CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+		if (!text || is_said[first])
+			continue;
+		for (size_t i = first; i < n; i++) {
+			const char *own = text_of(&steps[i]);
+
+			if (!own || strcmp(own, text) != 0)
+				continue;
+			is_said[i] = true;
+			if (!services.len || services.at[services.len - 1] != steps[i].service)
+				vec_push(&services, steps[i].service);
+		}
+		const char *names = answer_list(a, services.at, services.len, MOST_SERVICES,
+		                                sb_add_row_name);
+
+		add_instructions(a, label, names, text);
+	}
+}
+
 void answer_add_precautions(struct answer_form *a, const struct state *s,
                             const struct recovery_step *steps, size_t n)
 {
@@ -111,8 +171,9 @@ void answer_add_precautions(struct answer_form *a, const struct state *s,
 	bool fences = false, overwrites = false;
 
 	ARRAY_EACH(step, steps, n) {
-		fences |= needs_fencing(step->remedy);
-		overwrites |= continues_with_survivors(step) && !is_managed(step);
+		fences |= needs_fencing(step->remedy) || uses_survivors(step);
+		overwrites |= (continues_with_survivors(step) && !is_managed(step)) ||
+		              preparation_for(step);
 	}
 	if (fences)
 		list_marked_places(s, &down);
@@ -121,14 +182,16 @@ void answer_add_precautions(struct answer_form *a, const struct state *s,
 		            answer_list(a, down.at, down.len, MOST_PLACES, sb_add_place));
 	else if (fences)
 		answer_line(a, LABEL_FIRST, "make sure that no old member still runs");
+	add_shared_texts(a, LABEL_FIRST, steps, n, caution_about_operators);
+	add_shared_texts(a, LABEL_FIRST, steps, n, preparation_for);
 	if (overwrites)
 		answer_line(a, LABEL_FIRST, "keep a copy of each survivor's data");
 }
 
 static bool names_one_of_several(const struct recovery_step *step)
 {
-	return step->remedy == REMEDY_PROMOTE && step->has_choice && step->places.len &&
-	       !is_managed(step);
+	return step->remedy == REMEDY_PROMOTE && !step->keeps_leader && step->has_choice &&
+	       step->places.len && !is_managed(step);
 }
 
 void answer_add_procedure(struct answer_form *a, const struct recovery_step *step)
@@ -144,27 +207,5 @@ void answer_add_procedure(struct answer_form *a, const struct recovery_step *ste
 
 void answer_add_follow_ups(struct answer_form *a, const struct recovery_step *steps, size_t n)
 {
-	enum { MOST_SERVICES = 20 };
-	CLEANUP(free_pointer) bool *is_said = xcalloc(n + 1, sizeof(bool));
-
-	for (size_t first = 0; first < n; first++) {
-		const char *text = rejoin_of(&steps[first]);
-		CLEANUP(vec_release) VEC(uint32_t) services = {0};
-
-		if (!text || is_said[first])
-			continue;
-		for (size_t i = first; i < n; i++) {
-			const char *own = rejoin_of(&steps[i]);
-
-			if (!own || strcmp(own, text) != 0)
-				continue;
-			is_said[i] = true;
-			if (!services.len || services.at[services.len - 1] != steps[i].service)
-				vec_push(&services, steps[i].service);
-		}
-		const char *names =
-			answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_row_name);
-
-		add_instructions(a, LABEL_THEN, names, text);
-	}
+	add_shared_texts(a, LABEL_THEN, steps, n, follow_up_of);
 }

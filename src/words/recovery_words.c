@@ -73,7 +73,9 @@ void sb_add_remedy(struct strbuf *sb, const struct recovery_step *step, const ch
 	};
 	const char *on = step->places.len ? " on " : "";
 
-	if (subject)
+	if (step->keeps_leader)
+		sb_addf(sb, "make %s synchronous%s", subject ? subject : "a standby", on);
+	else if (subject)
 		sb_addf(sb, "%s%s%s%s", texts[step->remedy].before, subject, texts[step->remedy].after, on);
 	else if (step->remedy == REMEDY_PROMOTE && step->places.len)
 		sb_add(sb, "promote ");

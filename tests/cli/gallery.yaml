@@ -167,7 +167,7 @@
                   blobs has all its replicas there
                   keyvault has too few copies left inside westeurope
            = fix: move redis from zone westeurope/2 to zone northeurope/2
-           = how: start a replica there, stop the old one, then SENTINEL RESET
+           = how: start a replica there, wait until it has caught up, stop the old one, then SENTINEL RESET
            = cost: redis replicates to another region
            = remains: 'front-door' stops if westeurope fails
            = lacks: a third region for sql
@@ -790,6 +790,12 @@
           gone:        media  no complete copy or backup is left
           stays down:  jellyfin  it needs media
           first:       fence pve1, pve2 and nas, so that nothing there runs or restarts
+                       k3s  block clients; if a survivor has crashed, let it run until it logs an election, so that it applies its log
+                            a restore drops the last writes that a survivor has received, but not seen committed; the next two lines keep them
+                            if you can reuse lost members' peer URLs, and no survivor is a learner, start just enough empty ones for a majority, with their old settings and:
+                              --initial-cluster-state existing
+                            wait until each survivor is healthy, then stop those members for good:
+                              etcdctl endpoint health
                        keep a copy of each survivor's data
 
           Step  Action                                    Loses          Done after
@@ -799,19 +805,31 @@
 
                 force a quorum of k3s on pve3             recent writes  30 min
                   risk:    the loss has no bound: it is whatever the survivors lack
-                  manual:  etcd documentation 3.6, Disaster recovery
+                  how:     with all survivors stopped, copy DATA/member/snap/db of the freshest to each of them, as the same FILE
+                           on each, move the data directory aside, and restore FILE (3.4: with etcdctl); MEMBERS is NAME=URL,NAME=URL for all of them:
+                             etcdutl snapshot restore FILE --skip-hash-check --data-dir DATA --name NAME --initial-advertise-peer-urls URL --initial-cluster MEMBERS --initial-cluster-token NEW-TOKEN
+                           for Kubernetes, add this to that command:
+                             --bump-revision 1000000000 --mark-compacted
+                           give DATA to etcd's user, start them all, and let clients in once each is healthy:
+                             etcdctl endpoint health
+                  manual:  etcd documentation, Disaster recovery
 
                 recreate pihole on pve3                   nothing        30 min
           2     lower the quorum of ceph-pool             nothing        1 h
                   risk:    new writes have fewer copies
-                  manual:  Ceph documentation, Pools
+                  manual:  Ceph documentation, Pools, min_size
 
           3     force a quorum of home-assistant on pve3  nothing        1 h 35 min
                   manual:  Proxmox VE Administration Guide, Cluster Manager
 
-          then:     ceph-mon, k3s, pihole and home-assistant
-                               rebuild the old members before clients can reach them
-                    ceph-pool  raise the quorum again once there are enough replicas
+          then:     ceph-mon, pihole and home-assistant  rebuild the old members before clients can reach them
+                    k3s                                  for one old member at a time, move its data directory aside
+                                                         add it on a running member, and repeat that while it is refused:
+                                                           etcdctl member add NAME --peer-urls URL --learner
+                                                         start it with the settings that this prints
+                                                         give it a vote, which is refused until it has caught up:
+                                                           etcdctl member promote ID
+                    ceph-pool                            raise the quorum again once there are enough replicas
           assumes:  a person needs 30 min for ceph-mon, k3s, pihole and 2 more; set 'operator'
                     there is room for pihole, or for new machines nearby
     - run: batches homelab.yaml
@@ -836,7 +854,7 @@
            = also stops: api
            = fix: move vault from use1b to usw2c
            = and: move vault from use1c to euw1c
-           = how: join and unseal a new server, then remove the old one
+           = how: join and unseal a new server, wait until it is a voter and has caught up, then remove the old one
            = cost: vault replicates to another region
 
         saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails
@@ -1048,7 +1066,7 @@
           login      1 of 2 up         no spare
 
           first:  move scratch from osd6 to a new machine in rack1
-                    how: change the CRUSH map or rule; Ceph moves the data
+                    how: change the CRUSH map or rule, and wait until all placement groups are active+clean
                   and more, because this remains:
                     'scratch' loses its data if rack1 fails
     - run: can university.yaml drain osd3
@@ -1076,7 +1094,7 @@
           first:    hand over slurmctld:
                       stop writes, promote a standby, and let the old primary follow it
                     move slurmdb from head1 to head2
-                      how: set up a standby there, then retire the old server
+                      how: set up a standby there, wait until it has caught up, then retire the old server
                     and more, because this remains:
                       home would pause
           instead:  login1, osd1, osd2 or cn01 can be drained

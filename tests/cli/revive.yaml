@@ -32,7 +32,7 @@
       says: |
         recoverable: 2 shards can run again, in 2 steps.
         Without b1, b2, b7 and b8, 1 service can run again, in about 30 min.
-        apache/kafka LeaderElectionCommand.java; Kafka documentation, Modifying topics
+        Kafka documentation, Modifying topics, and Unclean leader election
         a person needs 30 min for orders; set 'operator'
     - run: revive input.yaml --after 'kill b1 b2 b7' --format json
       exit: 0
@@ -226,8 +226,8 @@
           services: name=app result=recovers loses=nothing rpo_s=0 done_after_s=1890
           services: name=worker result=waits waits_for=queue loses=nothing rpo_s=0 done_after_s=null misses_rto=true
       mentions: |
-        6 1 | 1 main 6 | main 4 6 4h | queue | worker queue | worker 1h | main | 1 etcd d1 30min | etcd 3.6 | db d2 1s 30min
-        files d1 24h 4h | app 30min | etcd db files
+        6 1 | 1 main 6 | main 4 6 4h | queue | worker queue | worker 1h | main | etcd | 1 etcd d1 30min | db | 3.4 | 1000000000 | etcd
+        etcd | db d2 1s 30min | files d1 24h 4h | app 30min | etcd | db files
       says: |
         fence main, so that nothing there runs or restarts
         promote db on d2
@@ -660,7 +660,7 @@
       db: {system: elasticsearch, replicas: [a1, a2, b1]}
   run: revive FILE --after 'kill a'
   exit: 0
-  text: [DetachCluster]
+  text: [Unsafe cluster bootstrapping]
 
 - name: recovery-procedure-by-name
   why: One system stands for several products.
@@ -672,8 +672,8 @@
       db: {system: mysql-replication, replicas: [a1, b1]}
   run: revive FILE --after 'kill a'
   exit: 0
-  text: [MySQL manual]
-  not_text: [pg_ctl]
+  text: [RESET REPLICA ALL]
+  not_text: [psql]
 
 - name: recovery-own-procedure
   why: A file's own system has its runbook.

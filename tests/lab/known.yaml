@@ -117,8 +117,8 @@
   sign: garbd
   differs: writes reads
   reason: >-
-    If all servers fail while garbd keeps running, they can't rejoin until you stop garbd, delete
-    its gvwstate.dat, and bootstrap a server.
+    If all servers fail while garbd keeps running, they can't rejoin until an operator starts
+    a new cluster.
   remains: The arbiter's state isn't modeled.
   unrecorded: true
 - system: kafka

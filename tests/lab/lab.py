@@ -8,7 +8,7 @@
     lab.py [--yes] [--current] [--save] connect [SYSTEM...]
     lab.py [--yes] [--current] idle [SYSTEM...]
     lab.py [--yes] [--current] [--rounds COUNT] [--seed SEED] [--hosts addresses] restart [SYSTEM...]
-    lab.py [--yes] recover [SYSTEM...]
+    lab.py [--yes] [--save] recover [PRODUCT[/DRILL]...]
     lab.py [--yes] [--save] play kubernetes [CASE...]
 
 docs/dev/lab.md describes it. With --current, the `version` in scenario files is ignored.
@@ -23,7 +23,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Any
@@ -31,16 +31,18 @@ from typing import Any
 import yaml
 
 import connect
+import drill_records
+import drills
 import idle
 import judge
 import packages
 import random_actions
 import recordings
-import recovery
 import systems
 import unseen
 import unseen_queue
 from cluster import Cluster
+from drill import Drill
 from kubernetes import commands as kubernetes
 from kubernetes.program import Program
 from placement import Placement
@@ -258,25 +260,41 @@ def restart_all(options: argparse.Namespace) -> None:
     sys.exit(not all(passed))
 
 
-def recover(placement: Placement, survivor: str) -> bool:
-    """Follows a recovery plan. Returns whether writes work again, and no more is lost than it said."""
-    cluster = systems.cluster_for(placement)
-    logs = f'{LOGS}/recover/{cluster.export}-{survivor}'
-    [said, *_] = run_apart('recovery.py', logs, placement.path, survivor)
-    facts = ', '.join(f'{key}: {value}' for key, value in said.items())
-    print(f'{cluster.product} {packages.version(cluster.package)}, {survivor} survivor: {facts}; see {os.path.relpath(logs)}/play.log', flush=True)
-    return bool(said.get('agrees'))
+def find_drills(names: list[str]) -> list[tuple[str, Drill]]:
+    known = [(product, drill) for product, operator in drills.OPERATORS.items() for drill in operator.drills]
+    chosen = []
+    for name in names:
+        found = [(product, drill) for product, drill in known if name in (product, f'{product}/{drill.name}')]
+        if not found:
+            sys.exit(f'The lab has no drill "{name}". tests/lab/drills has those of: {", ".join(drills.OPERATORS)}.')
+        chosen += found
+    return chosen or known
+
+
+def recover(product: str, drill: Drill) -> dict[str, Any]:
+    logs = f'{LOGS}/recover/{product}/{drill.name}'
+    [said, *_] = run_apart('recovery.py', logs, product, drill.name)
+    result = said.get('failed') or f'{said["missing"]} of {said["writes"]} writes missing'
+    if not drill_records.has_passed(said, drill.is_control):
+        result = f'FAILED: {result}; see {os.path.relpath(logs)}/play.log'
+    print(f'{product}/{drill.name}: {result}', flush=True)
+    return dict(said)
 
 
 def recover_all(options: argparse.Namespace) -> None:
-    clusters = find(options.system[1:]).values()
-    placements = [open_scenarios(disaster.file) for disaster in recovery.DISASTERS]
-    placements = [placement for placement in placements if systems.find_cluster(placement) in clusters]
-    if not placements:
-        sys.exit('The lab has no recovery for that system. docs/dev/lab.md lists those that it has.')
-    packages.install(map(systems.cluster_for, placements), options.yes)
+    chosen = find_drills(options.system[1:])
+    clusters = {product: drills.OPERATORS[product].cluster_type for product, _ in chosen}
+    packages.install(clusters.values(), options.yes)
     end_at_once()
-    passed = [recover(placement, survivor) for placement in placements for survivor in ('current', 'lagging')]
+    passed = []
+    with ThreadPoolExecutor(options.parallel or 3) as pool:
+        running = {pool.submit(recover, product, drill): (product, drill) for product, drill in chosen}
+        for done in as_completed(running):
+            product, drill = running[done]
+            passed.append(drill_records.has_passed(done.result(), drill.is_control))
+            if options.save:
+                cluster = clusters[product]
+                drill_records.save(product, drill.name, f'{cluster.product} {packages.version(cluster.package)}', done.result())
     sys.exit(not all(passed))
 
 

@@ -1,162 +1,186 @@
-"""Destroys the majority or the primary of a real cluster, and follows the plan of `faultline revive`.
-
-Commands are taken from the plan, with their words in capitals filled in. What it says in prose is done by hand.
-"""
+"""Plays one drill: destroys members of a real cluster, follows the plan of `faultline revive`, and compares the data."""
+import contextlib
+import itertools
 import json
-import re
-import shlex
-import shutil
+import os
 import sys
 import time
 import traceback
-from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
-import packages
-import play
-import systems
-from clients import Clients
-from cluster import must, retry
+import drills
+import network
+from cluster import retry
+from drill import PATIENCE, TOOLS, Drill, Operator, wait_until
+from drill_records import printed_texts
+from instructions import Instructions
 from placement import Placement, ask
 
-LAG = 12.0          # seconds for which a survivor that lags hears nothing
-PATIENCE = 150.0    # seconds until writes must work again
+WRITES = 20     # before survivors fall behind, and again after that
 
 
-@dataclass
+def start_cluster(program: str, kind: type[Operator], drill: Drill, logs: str) -> Operator:
+    with open(f'{logs}/placement.yaml', 'w') as file:
+        json.dump(drill.placement(), file)
+    placement = Placement(program, file.name)
+    network.enter()
+    network.prefer()
+    network.write_hosts(placement.members)
+    os.mkdir(TOOLS)
+    os.environ['PATH'] = f'{TOOLS}:{os.environ["PATH"]}'
+    cluster = kind.cluster_type(placement)
+    cluster.boot, cluster.timeout = PATIENCE, 5.0
+    cluster.machines = {name: network.Machine(name, number, logs) for number, name in enumerate(placement.members, 1)}
+    operator = kind(cluster, drill)
+    cluster.start_all()
+    retry(cluster.prepare, PATIENCE, 'the new cluster is not ready')
+    operator.set_up()
+    return operator
+
+
 class Disaster:
-    file: str
-    destroyed: str
-    survivor: str
-    tells_lag: bool = False     # the loss has a bound, which only holds for a replica that follows
+    def __init__(self, operator: Operator) -> None:
+        self.operator, self.drill = operator, operator.drill
+        self.machines: dict[str, network.Machine] = operator.cluster.machines
+        self.numbers = itertools.count(1)
+        self.required: set[str] = set()     # acknowledged writes that a survivor had
+
+    def write(self, members: list[str], count: int, seconds: float = PATIENCE) -> set[str]:
+        """Returns acknowledged keys. Each is written by a new client, through any of these members."""
+        order = list(members)
+
+        def attempt() -> str:
+            key = f'key-{next(self.numbers):05}'
+            try:
+                self.operator.write(order[0], key)
+            except Exception:
+                order.append(order.pop(0))
+                raise
+            return key
+        return {retry(attempt, seconds, 'a write') for _ in range(count)}
+
+    def separate(self, some: list[str], others: list[str]) -> None:
+        for one, other in itertools.product(some, others):
+            if one != other and other not in self.machines[one].cuts:
+                self.machines[one].cut(self.machines[other])
+                self.machines[other].cut(self.machines[one])
+
+    def wait_for_copies(self, members: list[str]) -> None:
+        for member in members:
+            wait_until(lambda: self.required <= self.operator.keys_on(member), f'{member} gets the writes')
+
+    def let_survivors_differ(self) -> None:
+        operator, lagging, unapplied = self.operator, self.drill.lagging.split(), self.drill.unapplied.split()
+        current = [member for member in operator.survivors if member not in lagging + unapplied]
+        self.required = self.write(operator.old + current, WRITES)
+        self.wait_for_copies(operator.old + operator.survivors)
+        for member in unapplied:
+            operator.hold_back(member)
+        self.separate(lagging, list(operator.roles))
+        self.required |= self.write(operator.old + current, WRITES)
+        self.wait_for_copies(current)
+        for member in unapplied:
+            time.sleep(5)       # for the last writes to arrive
+            if not operator.has_held_back(member, self.required):
+                raise RuntimeError(f'{member} has applied everything')
+
+    def strike(self) -> None:
+        operator = self.operator
+        self.let_survivors_differ()
+        operator.before_loss()
+        if operator.going_on:
+            self.separate(operator.survivors, operator.old)
+            with contextlib.suppress(TimeoutError):
+                self.write(operator.old, 1, operator.going_on)
+        crashed = operator.survivors if self.drill.crashed else []
+        for member in self.drill.lost.split() + crashed:
+            self.machines[member].turn_off()
+        for machine in self.machines.values():
+            for other in list(machine.cuts):
+                machine.cut(self.machines[other], False)
+        for member in crashed:
+            self.machines[member].turn_on()
+            operator.start_survivor(member)
+        operator.after_loss()
+
+    def count_missing(self, members: list[str]) -> int:
+        """Lets a new client write and read. Returns how many required writes any member lacks."""
+        new = self.write(members, 3)
+        wait_until(lambda: new <= self.operator.read(self.operator.chosen), 'a new client reads')
+        for member in members:
+            wait_until(lambda: new <= self.operator.keys_on(member), f'{member} gets new writes')
+        copies = [retry(lambda: self.operator.keys_on(member), PATIENCE, f'{member} answers') for member in members]
+        if any(copy != copies[0] for copy in copies):
+            raise RuntimeError(f'members differ from the first in {[copy ^ copies[0] for copy in copies]}')
+        self.required |= new
+        return len(self.required - copies[0])
 
 
-DISASTERS = [
-    Disaster('etcd-3.yaml', 'n1 n2', 'n3'),
-    Disaster('consul-3.yaml', 'c1 c2', 'c3'),
-    Disaster('galera-3.yaml', 'n1 n2', 'n3'),
-    Disaster('patroni-sync.yaml', 'n1 n2 e1 e2', 'n3', tells_lag=True),
-    Disaster('redis-sentinel.yaml', 'n1 n2', 'n3', tells_lag=True),
-]
+class Recovery:
+    def __init__(self, operator: Operator) -> None:
+        self.operator = operator
+        placement = operator.cluster.placement
+        told = json.loads(ask(placement.program, 'revive', placement.path, '--after', operator.drill.actions(), '--format', 'json'))
+        self.texts = [(step['service'], key, Instructions(text))
+                      for step in told['plan']['steps']
+                      for key, text in printed_texts(placement.services[step['service']]['system'], step).items()]
+        if not self.texts:
+            raise RuntimeError('the plan has no instructions')
+
+    def follow(self, *keys: str) -> None:
+        for service, key, text in self.texts:
+            operator = self.operator.responsible_for(service)
+            if key in keys and (key != 'freshest' or len(operator.survivors) > 1):
+                print(f'# {key} of {service}', file=sys.stderr, flush=True)
+                getattr(operator, f'follow_{key}')(text)
+
+    def continue_with_survivors(self) -> None:
+        self.follow('prepare')
+        if self.operator.drill.restarted:
+            for member in self.operator.survivors:
+                self.operator.stop(member)
+            for member in self.operator.survivors:
+                self.operator.start_survivor(member)
+        self.follow('freshest', 'promote', 'enlist', 'force', 'lower', 'start', 'start_command', 'restore')
+
+    def bring_back_old_members(self) -> bool:
+        """Returns whether the plan says how."""
+        if all(key != 'rejoin' for _, key, _ in self.texts):
+            return False
+        for member in self.operator.drill.lost.split():
+            self.operator.cluster.machines[member].turn_on()
+        time.sleep(5)       # until the survivors can reach them again
+        self.follow('rejoin')
+        return True
+
+    def followed(self) -> list[dict[str, Any]]:
+        services = self.operator.cluster.placement.services
+        return [{'system': services[service]['system'], 'key': key, 'lines': text.lines, 'followed': text.followed}
+                for service, key, text in self.texts]
 
 
-@dataclass
-class PlanStep:
-    cluster: Any
-    said: dict[str, Any]
-
-    @property
-    def member(self) -> str:
-        return str(self.said['on'][0].rsplit('/', 1)[1])
-
-    def commands(self, key: str, **words: str) -> list[str]:
-        def fill(word: re.Match[str]) -> str:
-            return words.get(word[0], word[0])
-
-        words['HOST'] = self.cluster.address(self.member)
-        printed: list[str] = re.findall('`(.*?)`', ''.join(self.said[key]))
-        return [re.sub(r'\b[A-Z]+\b', fill, command) for command in printed]
-
-    def run(self, command: str, **variables: str) -> str:
-        print(f'{self.member}$ {command}', file=sys.stderr)
-        output: str = self.cluster.machines[self.member].run(*shlex.split(command), env=variables, timeout=PATIENCE)
-        print(output, file=sys.stderr)
-        return output
+def play(operator: Operator) -> dict[str, Any]:
+    disaster, recovery = Disaster(operator), Recovery(operator)
+    disaster.strike()
+    required = len(disaster.required)
+    recovery.continue_with_survivors()
+    missing = disaster.count_missing([operator.chosen] if operator.drill.is_control else operator.survivors)
+    if not missing and recovery.bring_back_old_members():
+        missing = disaster.count_missing(operator.survivors + operator.old)
+    return {'writes': required, 'missing': missing, 'texts': recovery.followed()}
 
 
-def follow_etcd(step: PlanStep) -> None:
-    machine = step.cluster.machines[step.member]
-    must('RAFT INDEX' in step.run(step.commands('freshest')[0]))
-    machine.end()
-    shutil.move(f'{machine.disk}/data', f'{machine.disk}/old')
-    restore = step.commands('how', DATA='old', NEW='data', NAME=step.member, URL=f'http://{machine.address}:2380')[0]
-    step.run(restore if shutil.which('etcdutl') else restore.replace('etcdutl', 'etcdctl'))
-    step.cluster.start(step.member)
-
-
-def follow_consul(step: PlanStep) -> None:
-    must('last_log_index' in step.run(f'{packages.CONDA}/bin/{step.commands("freshest")[0]}'))
-    must('raft/peers.json' in step.said['how'][0])
-    step.cluster.recover_peers('data', 8300)
-
-
-def follow_galera(step: PlanStep) -> None:
-    must(step.cluster.ask(step.member, step.commands('freshest')[0]))
-    step.cluster.ask(step.member, step.commands('how')[0], 30)
-
-
-def follow_patroni(step: PlanStep) -> None:
-    disk = step.cluster.machines[step.member].disk
-    must('/' in step.run(step.commands('freshest')[0], PGHOST=disk, PGUSER='postgres'))
-    [failover] = step.commands('how', CLUSTER='lab', NAME=step.member)
-
-    def promote() -> None:
-        # --force only answers its question. It fails until Patroni has found the restored etcd.
-        if step.cluster.leader() != step.member:
-            step.run(f'{failover} --force', PATRONICTL_CONFIG_FILE='patroni.yaml', LANG='C.UTF-8', HOME=disk)
-        must(step.cluster.leader() == step.member)
-    retry(promote, PATIENCE, 'the failover')
-
-
-def follow_sentinels(step: PlanStep) -> None:
-    for command in step.commands('how', NAME='db', PRIMARY=step.cluster.address(step.member), QUORUM='1'):
-        must(step.run(command).strip() == 'OK')
-
-
-FOLLOWERS: dict[str, Callable[[PlanStep], None]] = {
-    'etcd': follow_etcd, 'consul': follow_consul, 'galera': follow_galera,
-    'postgres-patroni-sync': follow_patroni, 'redis-sentinels': follow_sentinels,
-}
-
-
-def destroy(cluster: Any, disaster: Disaster, lags: bool) -> str:
-    """Returns the actions that the program is told."""
-    survivor = cluster.machines[disaster.survivor]
-    destroyed = [cluster.machines[name] for name in disaster.destroyed.split()]
-    if lags:
-        for machine in destroyed:
-            survivor.cut(machine)
-            machine.cut(survivor)
-        time.sleep(LAG)
-    for machine in destroyed:
-        machine.turn_off()
-    if lags and disaster.tells_lag:
-        return f'isolate {survivor.name} then kill {disaster.destroyed} then join {survivor.name}'
-    return f'kill {disaster.destroyed}'
-
-
-def recover(placement: Placement, disaster: Disaster, lags: bool, logs: str) -> dict[str, Any]:
-    cluster = play.begin(placement, logs).cluster
-    [shard] = [name for name in placement.roles if systems.is_played(placement, name)]
-    clients = Clients(cluster, shard)
-    retry(lambda: must(len(clients.acknowledged(0)) >= 20), cluster.boot, 'the first writes')
-    actions = destroy(cluster, disaster, lags)
-    failed = time.monotonic()
-    time.sleep(min(cluster.longest, 40))
-    if clients.acknowledged(failed):
-        raise RuntimeError('writes work without a recovery')
-    before = clients.acknowledged(0)
-    plan = json.loads(ask(placement.program, 'revive', placement.path, '--after', actions, '--format', 'json'))['plan']
-    for step in plan['steps']:
-        if step['do'] != 'wait':
-            FOLLOWERS[placement.services[step['service']]['system']](PlanStep(cluster, step))
-    retry(lambda: must(len(clients.acknowledged(failed)) >= 5), PATIENCE, 'writes after the plan')
-    kept = cluster.read(cluster.connect(disaster.survivor, shard))
-    lost = [write for write in before if write.key not in kept]
-    lost_s = round(failed - lost[0].acknowledged, 1) if lost else 0
-    [promised] = [service for service in plan['services'] if service['name'] == shard]
-    bound = promised['rpo_s']
-    return {'plan': plan['actions'], 'acknowledged': len(before), 'lost': len(lost), 'lost_s': lost_s, 'bound_s': bound,
-            'agrees': not lost or (promised['loses'] != 'nothing' and (bound is None or lost_s <= bound))}
+def main(program: str, product: str, name: str, logs: str) -> None:
+    kind = drills.OPERATORS[product]
+    [drill] = [one for one in kind.drills if one.name == name]
+    try:
+        result = play(start_cluster(program, kind, drill, logs))
+    except Exception as error:
+        traceback.print_exc()
+        result = {'failed': repr(error)}
+    print(json.dumps(result), flush=True)
+    os._exit(0)     # some client libraries wait for their servers
 
 
 if __name__ == '__main__':
-    program, path, survivor_is, log_directory = sys.argv[1:]
-    try:
-        [chosen] = [one for one in DISASTERS if path.endswith('/' + one.file)]
-        print(json.dumps(recover(Placement(program, path), chosen, survivor_is == 'lagging', log_directory)), flush=True)
-    except Exception as error:
-        traceback.print_exc()
-        print(json.dumps({'failed': repr(error)}), flush=True)
-        sys.exit(1)
+    main(*sys.argv[1:])

@@ -334,6 +334,8 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 	if (plays(p, PLAY_EMPTY) && rng_percent(r, 40))
 		sb_addf(sb, "    start_empty: %s\n    lower_quorum: %s\n", sb->len % 3 ? "accept" : "auto",
 		        sb->len % 2 ? "accept" : "never");
+	if (plays(p, PLAY_FOLLOWERS) && r->state % 3 == 0)
+		sb_add(sb, "    force_keeps: data\n");
 	if (plays(p, PLAY_SEATS) && rng_percent(r, 25))
 		sb_add(sb, "    arbiter_votes: ties\n");
 	if (plays(p, PLAY_RESTART) && rng_percent(r, 35))

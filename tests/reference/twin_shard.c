@@ -446,6 +446,19 @@ static void remove_votes(const struct shard_facts *s, struct config *c, set live
 	c->no_ties = false;
 }
 
+/* `force_keeps: data` */
+static void keep_data_members(struct config *c, set live)
+{
+	set arbiters = in_role(c, ROLE_ARBITER), followers = live & in_role(c, ROLE_FOLLOWER);
+
+	c->electorate &= ~arbiters;
+	for (uint32_t i = 0; i < c->n; i++)
+		if (has(arbiters, i))
+			c->roles[i] = STRUCK;
+	if (followers && !(live & in_role(c, ROLE_VOTER)))
+		c->roles[first_of(followers)] = ROLE_VOTER;
+}
+
 /* Fills the seats of voters that are down. Returns false if too few copies are up. */
 bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct rules *r)
 {
@@ -464,6 +477,8 @@ bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct
 	/* if all of them aren't enough, remove the remaining seats, unless that doesn't help either */
 	next = with_seats_taken(c, &takers, &seats, takers.len < seats.len ? takers.len : seats.len);
 	without_vacant = next;
+	if (s->sem->force_keeps_data)
+		keep_data_members(&without_vacant, live);
 	remove_votes(s, &without_vacant, live);
 	if (twin_can_write_promoted(s, r, &without_vacant) != ANSWER_NO
 	    || can_read(s, r, &without_vacant, 0, true) < can_read(s, r, &next, 0, true))
@@ -1883,8 +1898,9 @@ static void force_recovery(struct judging *h, struct shard_condition *g, const s
 	if (h->t->accept)
 		h->accepted = h->sc.paused ? accept_paused(h, g, unpaused) :
 		                             accept_loss(h->s, &h->sc, &g->now, &h->v);
+	set candidates = voters | (h->s->sem->force_keeps_data ? in_role(&old, ROLE_FOLLOWER) : 0);
 	h->minority = h->accepted && writes_need_majority(h->s->sem) && h->s->sem->min_fragments &&
-	              h->v.r.sight.live & voters && !has_votes(h->s, &h->v.r, &old);
+	              h->v.r.sight.live & candidates && !has_votes(h->s, &h->v.r, &old);
 	if (!h->accepted && !h->elsewhere && !h->v.r.sight.left.no_writes)
 		h->accepted = h->started_empty = start_empty(h, g);
 	h->elsewhere &= h->t->accept;

@@ -47,9 +47,13 @@ static void add_notes(struct arena *arena, struct recovery_step *step)
 	const struct model *m = step->advice.model;
 	CLEANUP(vec_release) VEC(struct advice_note) notes = {0};
 
-	if (step->how)
-		vec_push(&notes, (struct advice_note){
-							 NOTE_HOW, TEXT(arena, sb_add_phrase, m, "{text %s}", step->how)});
+	for (const char *rest = step->how; rest && *rest; rest += *rest == '\n') {
+		const char *line = arena_strndup(arena, rest, strcspn(rest, "\n"));
+
+		vec_push(&notes,
+		         (struct advice_note){NOTE_HOW, TEXT(arena, sb_add_phrase, m, "{text %s}", line)});
+		rest += strlen(line);
+	}
 	if (step->after != NO_SERVICE)
 		vec_push(&notes,
 		         (struct advice_note){NOTE_IF, TEXT(arena, sb_add_phrase, m,

@@ -34,7 +34,7 @@ static enum verb verb_of(enum remedy remedy)
 
 static bool is_same_remedy(const struct prescription *a, const struct prescription *b)
 {
-	return a->remedy == b->remedy && a->nnew == b->nnew;
+	return a->remedy == b->remedy && a->nnew == b->nnew && a->keeps_leader == b->keeps_leader;
 }
 
 static uint32_t count_shards_like(const struct planner *x, const struct stopped_group *first)
@@ -141,6 +141,7 @@ static void add_remedy_step(struct planner *x, const struct stopped_group *first
 
 	step->places = homes;
 	step->how = p->how;
+	step->keeps_leader = p->keeps_leader;
 	step->manual = p->manual;
 	step->may_be_impossible = p->remedy == REMEDY_FORCE &&
 	                          procedures_of(&x->m->services[first->service])->forcing ==

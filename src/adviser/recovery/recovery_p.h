@@ -48,7 +48,7 @@ struct prescription {
 	enum fate obstacle; /* for REMEDY_NONE */
 	const char *how, *manual;
 	bool reacts_to_accept; /* even if that isn't its remedy */
-	bool has_choice;
+	bool has_choice, keeps_leader;
 	struct outcome accepted; /* after an accept */
 	uint32_t nnew;           /* members that it needs on other domains */
 	domain_id near;          /* where these should be */

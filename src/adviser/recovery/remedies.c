@@ -112,19 +112,34 @@ static enum remedy remedy_of_accept(const struct remnant *left, const struct out
 	return left->sem->has_leader || left->standbys ? REMEDY_PROMOTE : REMEDY_FORCE;
 }
 
-static const char *procedure_for(const struct remnant *left, enum remedy remedy)
+static bool has_live_leader(const struct shard_why *why)
+{
+	return why->outcome.leader < why->nreplicas && why->replicas[why->outcome.leader].live;
+}
+
+/* A shard that only waits for its dependencies needs no procedure of its product. */
+static bool waits_for_operator(const struct shard_why *why)
+{
+	return why->waiting || why->outcome.incomplete;
+}
+
+static const char *procedure_for(const struct remnant *left, const struct prescription *p)
 {
 	const char *const *of = procedures_of(left->sv)->of;
 	const char *start = left->sem->start_command;
 
-	switch (remedy) {
+	switch (p->remedy) {
 	case REMEDY_START:
-		if (!left->why->waiting)
+		if (!waits_for_operator(left->why))
 			return NULL;
-		return start ? start : of[PROCEDURE_PROMOTE];
+		if (start)
+			return start;
+		return of[PROCEDURE_START] ? of[PROCEDURE_START] : of[PROCEDURE_PROMOTE];
 	case REMEDY_LOWER:
 		return of[PROCEDURE_LOWER];
 	case REMEDY_PROMOTE:
+		if (p->keeps_leader)
+			return of[PROCEDURE_ENLIST];
 		return of[PROCEDURE_PROMOTE] ? of[PROCEDURE_PROMOTE] : start;
 	case REMEDY_FORCE:
 		return of[PROCEDURE_FORCE];
@@ -139,8 +154,8 @@ static const char *manual_for(const struct remnant *left, enum remedy remedy)
 {
 	const bool is_covered = remedy == REMEDY_LOWER || remedy == REMEDY_PROMOTE ||
 	                        remedy == REMEDY_FORCE ||
-	                        (remedy == REMEDY_START && left->why->waiting) ||
-	                        procedure_for(left, remedy);
+	                        (remedy == REMEDY_RESTORE && procedures_of(left->sv)->covers_restore) ||
+	                        (remedy == REMEDY_START && waits_for_operator(left->why));
 
 	return is_covered ? procedures_of(left->sv)->of[PROCEDURE_SOURCE] : NULL;
 }
@@ -199,11 +214,6 @@ static bool can_be_recreated(const struct remnant *left)
 
 	return left->backup == NO_DOMAIN && !left->why->outcome.held &&
 	       is_disposable(m, model_service_of(m, left->why->shard));
-}
-
-static bool has_live_leader(const struct shard_why *why)
-{
-	return why->outcome.leader < why->nreplicas && why->replicas[why->outcome.leader].live;
 }
 
 static uint32_t count_missing_instances(const struct remnant *left)
@@ -281,7 +291,9 @@ static enum fate fate_without_remedy(const struct remnant *left)
 
 static void add_details(const struct remnant *left, struct prescription *p)
 {
-	p->how = procedure_for(left, p->remedy);
+	p->keeps_leader = p->remedy == REMEDY_PROMOTE && left->sem->has_leader &&
+	                  has_live_leader(left->why) && p->accepted.leader == left->why->outcome.leader;
+	p->how = procedure_for(left, p);
 	p->manual = manual_for(left, p->remedy);
 	p->has_choice = left->copies > 1 && left->sem->min_fragments;
 	if (p->remedy == REMEDY_DEPLOY || p->remedy == REMEDY_ADD) {

@@ -46,6 +46,20 @@ static bool is_builtin_text(struct renaming *r, const char *text)
 	return table_value(&r->known, table_first(&r->known, key));
 }
 
+/* The same for each line, because the system's file indents them. */
+static bool are_builtin_lines(struct renaming *r, const char *text)
+{
+	while (*text) {
+		CLEANUP(sb_release) struct strbuf line = {0};
+
+		sb_addn(&line, text, strcspn(text, "\n"));
+		if (!is_builtin_text(r, sb_text(&line)))
+			return false;
+		text += line.len + (text[line.len] == '\n');
+	}
+	return true;
+}
+
 /* The same for parameters in quotes: "'write_quorum' or 'ensemble'". */
 static bool are_builtin_parameters(struct renaming *r, const char *text)
 {
@@ -101,7 +115,8 @@ static void leave_out_own_procedures(struct renaming *r, struct service *sv)
 	struct procedures kept = *procedures_of(sv);
 
 	ARRAY_EACH(text, kept.of, PROCEDURES)
-		leave_out_own(r, text);
+		if (*text && !are_builtin_lines(r, *text))
+			*text = NULL;
 	sv->procedures = arena_copy(&r->to->arena, &kept, sizeof(kept));
 }
 
@@ -301,7 +316,7 @@ struct own_texts find_own_texts(const struct model *m)
 		for (size_t k = 0; k < COUNT_OF(commands); k++)
 			own.commands |= commands[k] && !is_builtin_text(&r, commands[k]);
 		ARRAY_EACH(text, procedures_of(sv)->of, PROCEDURES)
-			own.commands |= *text && !is_builtin_text(&r, *text);
+			own.commands |= *text && !are_builtin_lines(&r, *text);
 		for (int f = 0; f < QUORUM_FIELDS; f++)
 			own.parameters |= !is_builtin_setting(&r, sv->set_by[f]);
 		own.texts |= sv->repair.full && !is_builtin_text(&r, sv->repair.full);

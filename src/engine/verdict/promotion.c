@@ -171,6 +171,18 @@ void remove_vacant_voters(const struct shard_class *k, uint8_t *members, const u
 	assign_tie_vote(k, members, true);
 }
 
+static void keep_data_members(const struct shard_class *k, uint8_t *members, const uint8_t *faults)
+{
+	uint16_t follower = 0;
+
+	for (uint16_t i = 0; i < k->n; i++)
+		if (member_role(members[i]) == ROLE_ARBITER)
+			members[i] = MEMBER_REMOVED;
+	if (!count_live_in_role(k, members, faults, ROLE_VOTER) &&
+	    next_in_role(k, members, faults, ROLE_FOLLOWER, true, &follower))
+		set_role(&members[follower], ROLE_VOTER);
+}
+
 bool recover_members(const struct vote_scope *scope, const struct criteria *criteria,
                      uint8_t *members)
 {
@@ -186,6 +198,8 @@ bool recover_members(const struct vote_scope *scope, const struct criteria *crit
 		promote_candidate(members, &candidates, i);
 	memcpy(promoted, members, k->n);
 	enum answer reads = evaluate_reads(scope, criteria, 0, true);
+	if (k->sem->force_keeps_data)
+		keep_data_members(k, members, criteria->faults);
 	remove_vacant_voters(k, members, criteria->faults);
 	if (evaluate_writes(scope, criteria, true) != ANSWER_NO)
 		return true;

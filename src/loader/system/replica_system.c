@@ -122,7 +122,7 @@ static void end_service(struct loader *l, struct service *s, const char *system_
 		describe_product(l, s, system);
 		u.layer.fields[SYSTEM_DATA_IN].text = data_in;
 		resolve_semantics(&u);
-		s->procedures = keep_procedures(&u, system->product.procedures, system_name);
+		s->procedures = keep_procedures(&u, system, system_name);
 	}
 	table_add(&l->service_index, hash_bytes(name, strlen(name)), (uint32_t)l->services.len);
 	vec_push(&l->services, *s);

@@ -3,6 +3,7 @@
 
 #include "model/offers.h"
 #include "model/procedures.h"
+#include "systems/catalog.h"
 
 typedef VEC(struct offered_change) offered_changes;
 
@@ -58,8 +59,10 @@ static bool is_for_name(const char *const *names, const char *name)
 {
 	if (!names)
 		return true;
+	const char *listed = listed_name_of(name);
+
 	for (const char *const *own = names; *own; own++)
-		if (is_same_word(*own, name))
+		if (is_same_word(*own, name) || is_same_word(*own, listed))
 			return true;
 	return false;
 }
@@ -118,21 +121,113 @@ static void add_zone_change(const struct system_use *u, offered_changes *ret)
 	}
 }
 
-const struct procedures *keep_procedures(const struct system_use *u,
-                                         const struct procedures *stated, const char *name)
+/* ---- operators, forks and managed services ---- */
+
+static const struct product_variant *find_variant(const struct system *system, const char *name)
 {
-	while (stated && !is_for_name(stated->names, name))
+	static const struct product_variant none;
+	const struct offers *offers = system->product.offers;
+
+	for (const struct product_variant *v = offers ? offers->variants : NULL; v; v = v->next)
+		if (is_for_name(v->names, system->offers_name ? system->offers_name : name))
+			return v;
+	return &none;
+}
+
+static bool changes_key(const struct offered_change *change, const char *key)
+{
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		if (!strcmp(setting->key, key))
+			return true;
+	return change->voters && !strcmp(key, "voters");
+}
+
+static struct offered_change keep_change_for(const struct system_use *u,
+                                             const struct product_variant *variant,
+                                             struct offered_change change)
+{
+	CLEANUP(sb_release) struct strbuf how = {0};
+
+	ARRAY_EACH(own, variant->hows, variant->nhows)
+		if (changes_key(&change, own->key))
+			sb_addf(&how, "%s%s", how.len ? "; then " : "", own->value);
+	if (how.len)
+		change.how = sb_text(&how);
+	return keep_change(u, change);
+}
+
+/* Returns whether the service has the command, and the file didn't write it. */
+static bool is_builtin_command(const struct system_use *u, enum system_field field)
+{
+	return u->layer.fields[field].text && !u->layer.fields[field].pos.line;
+}
+
+static const char *with_program(const struct system_use *u, const char *program,
+                                const char *command)
+{
+	if (!command)
+		return NULL;
+	return arena_printf(&u->l->builder.model->arena, "%s%s", kept(u, program),
+	                    command + strcspn(command, " "));
+}
+
+static void use_program_of_fork(const struct system_use *u, const char *program)
+{
+	struct semantics *sem = &u->s->sem;
+
+	if (is_builtin_command(u, SYSTEM_MOVE_COMMAND))
+		sem->move_command = with_program(u, program, sem->move_command);
+	if (is_builtin_command(u, SYSTEM_RETURN_COMMAND))
+		sem->return_command = with_program(u, program, sem->return_command);
+	if (is_builtin_command(u, SYSTEM_START_COMMAND))
+		sem->start_command = NULL;
+}
+
+/* ---- all instructions ---- */
+
+static void sb_add_clean_lines(struct strbuf *sb, const char *text)
+{
+	for (text += strspn(text, "\n"); *text;) {
+		const size_t len = strcspn(text, "\n");
+
+		sb_add_clean(sb, text, len);
+		text += len + strspn(text + len, "\n");
+		if (*text)
+			sb_add(sb, "\n");
+	}
+}
+
+/* What was tested on a product doesn't apply where a provider runs it. */
+static bool are_procedures_for(const struct procedures *stated, const char *name)
+{
+	if (stated->names && stated->of[PROCEDURE_TESTED] && names_cloud_provider(name))
+		return false;
+	return is_for_name(stated->names, name);
+}
+
+const struct procedures *keep_procedures(const struct system_use *u, const struct system *system,
+                                         const char *name)
+{
+	struct arena *arena = &u->l->builder.model->arena;
+	const struct procedures *stated = system->product.procedures;
+
+	if (system->procedures_name)
+		name = system->procedures_name;
+	while (stated && !are_procedures_for(stated, name))
 		stated = stated->next;
 	if (!stated)
 		return NULL;
-	struct procedures own = {.forcing = stated->forcing};
+	struct procedures own = {.forcing = stated->forcing, .covers_restore = stated->covers_restore};
 	for (enum procedure p = 0; p < PROCEDURES; p++)
-		own.of[p] = kept(u, stated->of[p]);
-	return arena_copy(&u->l->builder.model->arena, &own, sizeof(own));
+		if (stated->of[p])
+			own.of[p] = TEXT(arena, sb_add_clean_lines, stated->of[p]);
+	return arena_copy(arena, &own, sizeof(own));
 }
 
-void find_offers(const struct system_use *u, const char *name)
+void find_offers(const struct system_use *u, const char *written)
 {
+	const char *name = written ? written : u->system->name;
+	const struct product_variant *variant = find_variant(u->system, name);
 	struct arena *arena = &u->l->builder.model->arena;
 	struct offers *offers = arena_alloc(arena, sizeof(*offers));
 	CLEANUP(vec_release) offered_changes changes = {0};
@@ -141,16 +236,19 @@ void find_offers(const struct system_use *u, const char *name)
 		*offers = *u->system->product.offers;
 	add_zone_change(u, &changes);
 	ARRAY_EACH(change, offers->changes, offers->nchanges)
-		if (is_for_name(change->names, name ? name : u->system->name))
-			vec_push(&changes, keep_change(u, *change));
+		if (is_for_name(change->names, name))
+			vec_push(&changes, keep_change_for(u, variant, *change));
 	if (!u->l->source->is_imported)
 		add_own_changes(u, &changes);
+	offers->variants = NULL;
 	offers->changes = ARENA_COPY(arena, &changes);
 	offers->nchanges = (uint32_t)changes.len;
-	offers->how_to_move = kept(u, offers->how_to_move);
-	offers->how_to_add = kept(u, offers->how_to_add);
+	offers->how_to_move = kept(u,
+	                           variant->how_to_move ? variant->how_to_move : offers->how_to_move);
+	offers->how_to_add = kept(u, variant->how_to_add ? variant->how_to_add : offers->how_to_add);
 	offers->how_to_add_tiebreaker = kept(u, offers->how_to_add_tiebreaker);
 	u->s->offers = offers;
-	u->s->procedures = keep_procedures(u, u->system->product.procedures,
-	                                   name ? name : u->system->name);
+	u->s->procedures = keep_procedures(u, u->system, name);
+	if (variant->program)
+		use_program_of_fork(u, variant->program);
 }

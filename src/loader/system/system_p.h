@@ -148,6 +148,8 @@ struct system {
 	const char *name;
 	struct src_pos pos; /* line 0 if built in */
 	struct scalar like;
+	/* If a file's system inherits these keys, the name in `like` that selects their entries. */
+	const char *offers_name, *procedures_name;
 	/* system inside each replica that is on that level */
 	struct scalar replica_system, replica_level;
 	/* for instances in one region, and in several: see choose_system(); not inherited */
@@ -564,10 +566,10 @@ const struct system_premise *find_lacking_quorum(struct loader *l, const struct 
 
 /* ---- service_offers.c ---- */
 
-/* Sets what the service can change. `name` is its `system` as written, or NULL. */
-void find_offers(const struct system_use *u, const char *name);
+/* Sets what the service can change. `written` is its `system` as in the file, or NULL. */
+void find_offers(const struct system_use *u, const char *written);
 /* Returns the model's copy of the recovery procedures for that name, or NULL. */
-const struct procedures *keep_procedures(const struct system_use *u,
-                                         const struct procedures *stated, const char *name);
+const struct procedures *keep_procedures(const struct system_use *u, const struct system *system,
+                                         const char *name);
 
 #endif

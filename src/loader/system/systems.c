@@ -274,8 +274,25 @@ static void translate_like(struct loader *l, struct system *s)
 		s->like.text = meant->name;
 }
 
+/* A built-in system is a product of its own, so entries only apply to it if they name it. */
+static void inherit_instructions(struct system *s, const struct system *base, const char *like)
+{
+	const char *name = s->pos.line ? like : NULL;
+
+	if (!s->product.offers) {
+		s->product.offers = base->product.offers;
+		s->offers_name = base->offers_name ? base->offers_name : name;
+	}
+	if (!s->product.procedures) {
+		s->product.procedures = base->product.procedures;
+		s->procedures_name = base->procedures_name ? base->procedures_name : name;
+	}
+}
+
 static void apply_like(struct loader *l, struct system *s)
 {
+	const char *written_like = s->like.text;
+
 	s->state = SYSTEM_RESOLVING;
 	mark_late_parameters(s);
 	if (s->pos.line) {
@@ -296,10 +313,7 @@ static void apply_like(struct loader *l, struct system *s)
 			return;
 		}
 		inherit_from(l, s, base);
-		if (!s->product.offers)
-			s->product.offers = base->product.offers;
-		if (!s->product.procedures)
-			s->product.procedures = base->product.procedures;
+		inherit_instructions(s, base, written_like);
 	} else if (s->pos.line) {
 		set_default_next_leader(&s->layer);
 	}

@@ -442,7 +442,7 @@
       mentions: |
         archive | archive 2 | archive b6 b-1
       says: |
-        how: start Patroni there, let it catch up, then stop the old member
+        how: start Patroni there, wait until it has caught up, then stop the old member
     - run: can all-up.yaml drain b1 b2 b4
       exit: 1
       facts: |

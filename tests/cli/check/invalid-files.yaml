@@ -533,11 +533,11 @@
         kafka-of-two | sync | twice k1 | twice
       says: |
         'kafka-too-many' stops if zone a fails
-        kafka-configs.sh --alter --add-config min.insync.replicas=2
+        kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
         new writes may have only two copies
         add OSDs there; the pool's size sets the copies
         only 2 of the 3 replicas needed to acknowledge a write are available
-        rs.add(); in Atlas, add an electable node
+        rs.add()
     - run: suggest input.yaml
       exit: 0
       facts: |
@@ -554,10 +554,10 @@
       mentions: |
         3 | kafka-too-many | ceph | mongo | 2 kafka-too-many | 2 | ceph | ceph b | ceph | mongo k4
       says: |
-        how: kafka-configs.sh --alter --add-config min.insync.replicas=2
+        how: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2
         cost: new writes may have only two copies
         remains: can't tell whether 'ceph' survives 'zone'
-        how: rs.add(); in Atlas, add an electable node
+        how: rs.add()
 
 - name: check-without-version
   why: the first line looks like headings of a table

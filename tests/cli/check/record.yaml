@@ -200,18 +200,18 @@
       stdout: |
         {"faultline": 1, "files": [
           {"file": "input.yaml", "diagnostics": [
-            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "one", "message": "'one' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move one of kv from a2 to c1; how: etcdctl member remove, then etcdctl member add", "advice": [
+            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "one", "message": "'one' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member remove, then etcdctl member add"]}]},
-            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "two", "message": "'two' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move two of kv from a2 to b1; how: etcdctl member remove, then etcdctl member add", "advice": [
+                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
+            {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "two", "message": "'two' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member remove, then etcdctl member add"]}]},
-            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "one", "domains": ["/a"], "message": "'one' has 2 replicas in az a", "details": ["'spread' allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move one of kv from a2 to c1; how: etcdctl member remove, then etcdctl member add", "advice": [
+                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
+            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "one", "domains": ["/a"], "message": "'one' has 2 replicas in az a", "details": ["'spread' allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member remove, then etcdctl member add"]}]},
-            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "two", "domains": ["/a"], "message": "'two' has 2 replicas in az a", "details": ["'spread' allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move two of kv from a2 to b1; how: etcdctl member remove, then etcdctl member add", "advice": [
+                {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
+            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "two", "domains": ["/a"], "message": "'two' has 2 replicas in az a", "details": ["'spread' allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
               {"kind": "change", "edits": [
-                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member remove, then etcdctl member add"]}]}], "services": [
+                {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]}], "services": [
             {"name": "kv", "groups": 2, "tolerance": {"writes": {"az": 0, "node": 1}, "reads": {"az": 0, "node": 1}, "data": {"az": 0, "node": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 2}}
     - run: trend input.yaml
       exit: 0

@@ -563,7 +563,7 @@
                   and move g1 of alike from b2 to d1
                   and move g1 of alike from a2 to e1
                   how: read and write with QUORUM
-                  how: add a node there, then nodetool decommission the old one
+                  how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
                   cost: requests wait for a majority of all replicas
                 to accept the risk, set 'may_lose: 1s' for alike
     - run: suggest many-ways.yaml
@@ -582,7 +582,7 @@
                   and move g2 of s from a3 to e1
                   and 18 more edits, which --format json lists
                   how: read and write with QUORUM
-                  how: add a node there, then nodetool decommission the old one
+                  how: add a node there, wait until nodetool status shows it as UN, then nodetool decommission the old one
                   cost: requests wait for a majority of all replicas
     # what is wrong
     - run: suggest

@@ -205,7 +205,7 @@
       mentions: |
         n1 db | db 2 2 0 5s | 2 3 | 5s | 5s | db 0 2 | 2 | n1 n2 n3 | db 0 2 0 | 3 n1 accept
       says: |
-        3 replicas wait to start, because n1 left the group before the last failure: stop it until the others run, or start the service with 'accept'
+        3 replicas wait to start, because n1 left the group before the last failure: start the service with 'accept'
     # a replaced member doesn't come back, so nobody waits for it
     - run: whatif --verbose input.yaml kill dc then replace dc
       exit: 0

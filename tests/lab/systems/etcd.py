@@ -34,7 +34,7 @@ class Etcd(Cluster):
         for member in self.voters:
             self.start(member)
         for member in roles:
-            if member not in self.voters:       # refused until all members have been connected for a while
+            if roles[member] not in ('voter', 'backup'):       # refused until all members have been connected for a while
                 retry(lambda: self.add('', member, 'learner'), 60, f'{member} was not added')
 
     def urls(self, members: list[str]) -> str:
@@ -150,7 +150,8 @@ class Etcd(Cluster):
 
 class CurrentEtcd(Etcd):
     packages = []
-    programs = {'etcd': 'go.etcd.io/etcd/server/v3@v3.7.4', 'etcdctl': 'go.etcd.io/etcd/etcdctl/v3@v3.7.4'}
+    programs = {'etcd': 'go.etcd.io/etcd/server/v3@v3.7.4', 'etcdctl': 'go.etcd.io/etcd/etcdctl/v3@v3.7.4',
+                'etcdutl': 'go.etcd.io/etcd/etcdutl/v3@v3.7.4'}
     package = 'go.etcd.io/etcd/server/v3'
     is_current = True
 

@@ -115,6 +115,9 @@ class Kafka(Cluster):
                            'kafka-configs.sh': 'org.apache.kafka.tools.ConfigCommand',
                            'kafka-log-dirs.sh': 'org.apache.kafka.tools.LogDirsCommand',
                            'kafka-get-offsets.sh': 'org.apache.kafka.tools.GetOffsetShell',
+                           'kafka-dump-log.sh': 'org.apache.kafka.tools.DumpLogSegments',
+                           'kafka-leader-election.sh': 'org.apache.kafka.tools.LeaderElectionCommand',
+                           'kafka-reassign-partitions.sh': 'org.apache.kafka.tools.reassign.ReassignPartitionsCommand',
                            'kafka-cluster.sh': 'org.apache.kafka.tools.ClusterTool',
                            'kafka-metadata-quorum.sh': 'org.apache.kafka.tools.MetadataQuorumCommand'}.items():
             java, *rest = self.java(tool)

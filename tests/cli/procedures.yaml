@@ -1,0 +1,247 @@
+- name: procedures-mongodb-arbiter
+  why: Without the arbiter, one member is a majority for writes.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: mongodb, w: majority, replicas: [a1, b1, {at: c1, role: arbiter}]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['force a quorum of db on b1', 'rs.reconfig']
+
+- name: procedures-mongodb-hidden
+  why: A hidden member gets a priority. As a minority, it may lag without a bound.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: mongodb, replicas: [a1, a2, {at: b1, role: hidden}]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['force a quorum of db on b1 +recent writes', 'no bound', 'hidden: false']
+
+- name: procedures-mongodb-only-arbiter
+  why: An arbiter has no data.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: mongodb, replicas: [a1, a2, {at: b1, role: arbiter}]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['gone:']
+  not_text: ['reconfig']
+
+- name: procedures-primary-survives
+  why: To promote the standby would make a second primary.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: postgres-sync, replicas: [b1, a1, {at: c1, role: standby}]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['make db synchronous on c1', 'synchronous_standby_names']
+  not_text: ['promote', 'freshest']
+
+- name: procedures-prepare-before-copy
+  why: The restart for a copy would discard the relay log.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: mysql-async, replicas: [a1, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['(?s)fence a.*relay-log-recovery.*keep a copy.*RESET REPLICA ALL']
+
+- name: procedures-untested
+  why: The step is still simulated.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: cockroachdb, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['force a quorum of db', 'manual: +cockroachdb']
+  not_text: ['how:']
+
+- name: procedures-untested-json
+  why: Scripts still find these keys.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: vault, replicas: [a1, a2, b1]}
+  run: revive FILE kill a --format json
+  exit: 0
+  text: ['"freshest": "which survivor', '"rejoin": "rebuild', '"source": "Vault']
+  not_text: ['"how"']
+
+- name: procedures-other-spelling
+  why: It is the same product.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: Apache ZooKeeper, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['standaloneEnabled']
+
+- name: procedures-provider-in-name
+  why: A provider runs it.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: AWS ZooKeeper, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['manual:']
+  not_text: ['how:']
+
+- name: procedures-operator
+  why: The Topic Operator reverts commands.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: strimzi-cluster, min_insync: 2, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['KafkaTopic']
+  not_text: ['--alter']
+
+- name: procedures-like-operator
+  why: The name in `like` counts.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    systems:
+      own: {like: strimzi}
+    services:
+      db: {system: own, min_insync: 2, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['KafkaTopic']
+  not_text: ['--alter']
+
+- name: procedures-like-product
+  why: A system that only changes a time is still that product.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    systems:
+      own: {like: etcd, detect: 5s}
+    services:
+      db: {system: own, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['snapshot restore']
+
+- name: procedures-own-lines
+  why: Each line is an instruction, and control characters are written out.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    systems:
+      own: {like: raft, recovery: {force: "stop it\n\nstart\e it: `ctl up`\n"}}
+    services:
+      db: {system: own, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['how: +stop it\n +start\S+ it:\s+ctl up']
+  not_text: ['\x1b']
+
+- name: procedures-fork
+  why: Percona has no galera_new_cluster.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: pxc, replicas: [a1, a2, b1]}
+  run: revive FILE kill a
+  exit: 0
+  text: ['Percona XtraDB']
+  not_text: ['galera_new_cluster']
+
+- name: procedures-fork-program
+  why: OpenBao has its own program.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: openbao, replicas: [a1, a2, b1]}
+  run: whatif FILE kill a then heal a
+  exit: 0
+  text: ['bao operator unseal']
+  not_text: ['vault operator unseal']
+
+- name: procedures-rook-fix
+  why: Rook resets the size of a pool.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: rook, size: 2, min_size: 2, survive: [site], replicas: [a1, b1, c1]}
+  run: check FILE
+  exit: 1
+  text: ['replicated.size']
+  not_text: ['ceph osd pool set']
+
+- name: procedures-atlas-move
+  why: Atlas permits no rs.add().
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: atlas, survive: [site], replicas: [a1, a2, b1]}
+  run: check FILE
+  exit: 1
+  text: ['electable nodes']
+  not_text: ['rs.add']
+
+- name: procedures-move-waits
+  why: Until the new member has the data, one more failure stops writes.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: mongodb, survive: [site], replicas: [a1, a2, b1]}
+  run: check FILE
+  exit: 1
+  text: ['(?s)rs.add.*wait until.*SECONDARY.*rs.remove']
+
+- name: procedures-bad-variant
+  why: A variant is a mapping.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    systems:
+      own: {like: raft, offers: {variants: [rook]}}
+    services:
+      db: {system: own, replicas: [a1, a2, b1]}
+  run: check FILE
+  exit: 1
+  text: [':5:\d+: .*a mapping']

@@ -1,0 +1,82 @@
+"""PostgreSQL with Patroni, when it promotes nobody: the survivors aren't synchronous, or lag too much."""
+import json
+import re
+import signal
+import time
+
+from drill import Drill, Operator, service, standard_drills, wait_until
+from drills.etcd import EtcdOperator
+from drills.postgres import DatabaseOperator
+from instructions import Instructions
+from systems.patroni import Patroni
+
+
+def drill_of(name: str, system: str, members: int, lost: str) -> Drill:
+    return Drill(name, service(system, members, needs={'etcd': 'read-only'}), lost,
+                 others={'etcd': {'system': 'etcd', 'replicas': ['e1', 'e2', 'e3']}})
+
+
+ONE = drill_of('one', 'postgres-patroni-sync', 3, 'n1 n2')
+TWO = drill_of('two', 'postgres-patroni-sync', 4, 'n1 n2').but('two', lagging='n3')
+
+
+class PatroniOperator(DatabaseOperator):
+    cluster_type = Patroni
+    drills = [*standard_drills(ONE, TWO, 'n4'), TWO.but('two-with-etcd', lost='n1 n2 e1 e2'),
+              TWO.but('strict', service={**TWO.service, 'system': 'postgres-patroni-strict'}),
+              drill_of('async', 'postgres-patroni', 3, 'n1').but(
+                  'async', lagging='n2', setup='far', after='isolate n2 and isolate n3 then kill n1 then join n2 and join n3')]
+
+    def set_up(self) -> None:
+        self.etcd = EtcdOperator(self.cluster.etcd, self.drill, 'etcd')
+
+    def responsible_for(self, service_name: str) -> Operator:
+        return self.etcd if service_name == 'etcd' else self
+
+    def set_delay(self, member: str, delay: str) -> None:
+        with open(f'{self.disk(member)}/patroni.yaml') as file:
+            settings = json.load(file)
+        settings['postgresql']['recovery_conf'] = {'recovery_min_apply_delay': delay} if delay != '0' else {}
+        with open(file.name, 'w') as changed:
+            json.dump(settings, changed)
+        self.cluster.machines[member].started[-1].send_signal(signal.SIGHUP)
+
+    def hold_back(self, member: str) -> None:
+        self.set_delay(member, '1h')
+        wait_until(lambda: self.cluster.ask(member, 'SHOW recovery_min_apply_delay') == '1h', 'the delay applies')
+
+    def let_replay(self, member: str, text: Instructions) -> None:
+        if member in self.drill.unapplied:
+            self.set_delay(member, '0')
+            wait_until(lambda: self.run(member, text, 'SIGHUP') == '0', 'the delay ends')
+
+    def start(self, member: str) -> None:
+        self.cluster.machines[member].start('patroni', 'patroni.yaml', user='postgres')
+
+    def before_loss(self) -> None:
+        """In the setup 'far', both standbys exceed maximum_lag_on_failover."""
+        if self.drill.setup == 'far':
+            primary, standby = self.cluster.machines['n1'], self.cluster.machines['n3']
+            primary.cut(standby)
+            standby.cut(primary)
+            self.cluster.write_ballast('n1', 20, 200_000)
+            time.sleep(25)      # Patroni publishes its position every 10 s
+
+    def after_loss(self) -> None:
+        time.sleep(45)          # the leader's key lasts for 30 s
+
+    def follow_promote(self, text: Instructions) -> None:
+        members = text.command('lists each survivor', CONFIG='patroni.yaml')
+        for member in self.survivors:
+            wait_until(lambda: re.search(f'{member} .*running', self.shell(self.chosen, members)), f'Patroni lists {member}')
+        wait_until(lambda: not re.search('n1 .*Leader', self.shell(self.chosen, members)), 'the old leader is gone')
+        if 'Leader' not in self.shell(self.chosen, members):
+            self.run(self.chosen, text, 'promote the freshest', CONFIG='patroni.yaml', CLUSTER='lab', NAME=self.chosen)
+
+    def follow_rejoin(self, text: Instructions) -> None:
+        for member in self.old:
+            text.follow('aside')
+            self.move_aside(member, 'data.postgres')
+            members = text.command('start Patroni', CONFIG='patroni.yaml')
+            self.start(member)
+            wait_until(lambda: re.search(rf'{member} .*running.* 0 \|', self.shell(member, members)), f'{member} has no lag')

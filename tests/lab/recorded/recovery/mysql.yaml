@@ -1,0 +1,195 @@
+# Written by `lab.py --save recover`. For each drill, `followed` has the numbers of the lines in `texts`.
+drills:
+  async-one:
+    followed:
+      mysql-async freshest: ''
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 5
+      mysql-async rejoin: 1 2 3
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  async-one-restarted:
+    followed:
+      mysql-async freshest: ''
+      mysql-async prepare: '1'
+      mysql-async promote: 1 2 3 5
+      mysql-async rejoin: 1 2 3
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  async-one-unapplied:
+    followed:
+      mysql-async freshest: ''
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 5
+      mysql-async rejoin: 1 2 3
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  async-two:
+    followed:
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  async-two-restarted:
+    followed:
+      mysql-async freshest: '1'
+      mysql-async prepare: '1'
+      mysql-async promote: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  async-two-unapplied:
+    followed:
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  async-two-unapplied-restarted:
+    followed:
+      mysql-async freshest: '1'
+      mysql-async prepare: '1'
+      mysql-async promote: 1 2 3 4 5
+      mysql-async rejoin: 1 2 3
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  control:
+    followed:
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5
+      mysql-async rejoin: ''
+    missing: 20
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-enlist:
+    followed:
+      mysql-semisync enlist: '1'
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-fewer:
+    followed:
+      mysql-semisync lower: '1'
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-one:
+    followed:
+      mysql-semisync freshest: ''
+      mysql-semisync lower: '2'
+      mysql-semisync prepare: ''
+      mysql-semisync promote: 1 2 3 7
+      mysql-semisync rejoin: 1 2 3 4
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-one-restarted:
+    followed:
+      mysql-semisync freshest: ''
+      mysql-semisync lower: '2'
+      mysql-semisync prepare: '1'
+      mysql-semisync promote: 1 2 3 7
+      mysql-semisync rejoin: 1 2 3 4
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-one-unapplied:
+    followed:
+      mysql-semisync freshest: ''
+      mysql-semisync lower: '2'
+      mysql-semisync prepare: ''
+      mysql-semisync promote: 1 2 3 7
+      mysql-semisync rejoin: 1 2 3 4
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-source-alone:
+    followed:
+      mysql-semisync lower: '2'
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-two:
+    followed:
+      mysql-semisync freshest: '1'
+      mysql-semisync prepare: ''
+      mysql-semisync promote: 1 2 3 4 5 6 7
+      mysql-semisync rejoin: 1 2 3 4
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-two-restarted:
+    followed:
+      mysql-semisync freshest: '1'
+      mysql-semisync prepare: '1'
+      mysql-semisync promote: 1 2 3 4 5 6 7
+      mysql-semisync rejoin: 1 2 3 4
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-two-unapplied:
+    followed:
+      mysql-semisync freshest: '1'
+      mysql-semisync prepare: ''
+      mysql-semisync promote: 1 2 3 4 5 6 7
+      mysql-semisync rejoin: 1 2 3 4
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+  semisync-two-unapplied-restarted:
+    followed:
+      mysql-semisync freshest: '1'
+      mysql-semisync prepare: '1'
+      mysql-semisync promote: 1 2 3 4 5 6 7
+      mysql-semisync rejoin: 1 2 3 4
+    missing: 0
+    version: MySQL 9.6.0
+    writes: 40
+texts:
+  mysql-async freshest:
+  - 'on each survivor, list what it has applied or received; the freshest has all that the others have: `SELECT GTID_SUBTRACT(CONCAT(@@gtid_executed, '','', received_transaction_set), '''') FROM performance_schema.replication_connection_status;`'
+  mysql-async prepare:
+  - 'start a stopped survivor only with this option, or it may discard writes that it hasn''t applied: `--relay-log-recovery=OFF`'
+  mysql-async promote:
+  - 'go on only if this is ON, and otherwise follow the manual: `SELECT @@gtid_mode;`'
+  - 'on the freshest survivor, apply the relay log, and wait for the result 0: `STOP REPLICA IO_THREAD; START REPLICA SQL_THREAD; SELECT WAIT_FOR_EXECUTED_GTID_SET(received_transaction_set) FROM performance_schema.replication_connection_status;`'
+  - 'let it forget the old source: `STOP REPLICA; RESET REPLICA ALL;`'
+  - 'point each other survivor to it: `STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_AUTO_POSITION=1; START REPLICA;`'
+  - 'let the new source accept writes, and send clients to it: `SET PERSIST super_read_only=OFF, read_only=OFF;`'
+  mysql-async rejoin:
+  - on each old member, move the data directory aside, and start a new, empty server that clients can't reach
+  - 'load the source''s data into it: `mysqldump -h HOST --all-databases --single-transaction --routines --events --flush-privileges | mysql`'
+  - 'make it a replica: `SET PERSIST super_read_only=ON; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_USER=''USER'', SOURCE_PASSWORD=''PASSWORD'', SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1; START REPLICA;`'
+  mysql-semisync enlist:
+  - 'on that replica, acknowledge commits: `SET PERSIST rpl_semi_sync_source_enabled=OFF, rpl_semi_sync_replica_enabled=ON; STOP REPLICA IO_THREAD; START REPLICA IO_THREAD;`'
+  mysql-semisync freshest:
+  - 'on each survivor, list what it has applied or received; the freshest has all that the others have: `SELECT GTID_SUBTRACT(CONCAT(@@gtid_executed, '','', received_transaction_set), '''') FROM performance_schema.replication_connection_status;`'
+  mysql-semisync lower:
+  - 'if semi-synchronous replicas are left, on the source, let commits wait for that many: `SET PERSIST rpl_semi_sync_source_wait_for_replica_count=COUNT;`'
+  - 'if there are none, let it commit alone: `SET PERSIST rpl_semi_sync_source_enabled=OFF;`'
+  mysql-semisync prepare:
+  - 'start a stopped survivor only with this option, or it may discard writes that it hasn''t applied: `--relay-log-recovery=OFF`'
+  mysql-semisync promote:
+  - 'go on only if this is ON, and otherwise follow the manual: `SELECT @@gtid_mode;`'
+  - 'on the freshest survivor, apply the relay log, and wait for the result 0: `STOP REPLICA IO_THREAD; START REPLICA SQL_THREAD; SELECT WAIT_FOR_EXECUTED_GTID_SET(received_transaction_set) FROM performance_schema.replication_connection_status;`'
+  - 'let it forget the old source: `STOP REPLICA; RESET REPLICA ALL;`'
+  - 'point each other survivor to it: `STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_AUTO_POSITION=1; START REPLICA;`'
+  - 'let each of those acknowledge commits: `SET PERSIST rpl_semi_sync_source_enabled=OFF, rpl_semi_sync_replica_enabled=ON; STOP REPLICA IO_THREAD; START REPLICA IO_THREAD;`'
+  - 'if there are any, let the new source wait for them: `SET PERSIST rpl_semi_sync_source_enabled=ON;`'
+  - 'let the new source accept writes, and send clients to it: `SET PERSIST super_read_only=OFF, read_only=OFF;`'
+  mysql-semisync rejoin:
+  - on each old member, move the data directory aside, and start a new, empty server that clients can't reach
+  - 'load the source''s data into it: `mysqldump -h HOST --all-databases --single-transaction --routines --events --flush-privileges | mysql`'
+  - 'let it acknowledge commits: `SET PERSIST rpl_semi_sync_source_enabled=OFF, rpl_semi_sync_replica_enabled=ON;`'
+  - 'make it a replica: `SET PERSIST super_read_only=ON; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_USER=''USER'', SOURCE_PASSWORD=''PASSWORD'', SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1; START REPLICA;`'

@@ -1,0 +1,131 @@
+# Written by `lab.py --save recover`. For each drill, `followed` has the numbers of the lines in `texts`.
+drills:
+  async:
+    followed:
+      postgres-patroni freshest: '2'
+      postgres-patroni promote: 1 2
+      postgres-patroni rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  one:
+    followed:
+      postgres-patroni-sync freshest: ''
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  one-restarted:
+    followed:
+      postgres-patroni-sync freshest: ''
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  one-unapplied:
+    followed:
+      postgres-patroni-sync freshest: ''
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  strict:
+    followed:
+      postgres-patroni-strict freshest: '2'
+      postgres-patroni-strict promote: 1 2
+      postgres-patroni-strict rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  two:
+    followed:
+      postgres-patroni-sync freshest: '2'
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  two-restarted:
+    followed:
+      postgres-patroni-sync freshest: '2'
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  two-unapplied:
+    followed:
+      postgres-patroni-sync freshest: 1 2
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  two-unapplied-restarted:
+    followed:
+      postgres-patroni-sync freshest: 1 2
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+  two-with-etcd:
+    followed:
+      etcd force: 1 2 4
+      etcd freshest: ''
+      etcd prepare: 1 2
+      etcd rejoin: 1 2 3 4
+      postgres-patroni-sync freshest: '2'
+      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync rejoin: 1 2
+    missing: 0
+    version: Patroni 3.0.2
+    writes: 40
+texts:
+  etcd force:
+  - with all survivors stopped, copy DATA/member/snap/db of the freshest to each of them, as the same FILE
+  - 'on each, move the data directory aside, and restore FILE (3.4: with etcdctl); MEMBERS is NAME=URL,NAME=URL for all of them: `etcdutl snapshot restore FILE --skip-hash-check --data-dir DATA --name NAME --initial-advertise-peer-urls URL --initial-cluster MEMBERS --initial-cluster-token NEW-TOKEN`'
+  - 'for Kubernetes, add this to that command: `--bump-revision 1000000000 --mark-compacted`'
+  - 'give DATA to etcd''s user, start them all, and let clients in once each is healthy: `etcdctl endpoint health`'
+  etcd freshest:
+  - 'stop etcd on each survivor; the freshest has the highest revision (3.4: with etcdctl): `etcdutl snapshot status DATA/member/snap/db -w table`'
+  etcd prepare:
+  - block clients; if a survivor has crashed, let it run until it logs an election, so that it applies its log
+  - a restore drops the last writes that a survivor has received, but not seen committed; the next two lines keep them
+  - 'if you can reuse lost members'' peer URLs, and no survivor is a learner, start just enough empty ones for a majority, with their old settings and: `--initial-cluster-state existing`'
+  - 'wait until each survivor is healthy, then stop those members for good: `etcdctl endpoint health`'
+  etcd rejoin:
+  - for one old member at a time, move its data directory aside
+  - 'add it on a running member, and repeat that while it is refused: `etcdctl member add NAME --peer-urls URL --learner`'
+  - start it with the settings that this prints
+  - 'give it a vote, which is refused until it has caught up: `etcdctl member promote ID`'
+  postgres-patroni freshest:
+  - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
+  - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
+  postgres-patroni promote:
+  - 'wait until this lists each survivor as running, and no lost leader: `patronictl -c CONFIG list`'
+  - 'if none is the leader, promote the freshest: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
+  postgres-patroni rejoin:
+  - on each old member, move PostgreSQL's data directory aside before Patroni starts, because a rewind erases what only it has
+  - 'start Patroni, which copies the leader, and wait until the member has no lag: `patronictl -c CONFIG list`'
+  postgres-patroni-strict freshest:
+  - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
+  - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
+  postgres-patroni-strict promote:
+  - 'wait until this lists each survivor as running, and no lost leader: `patronictl -c CONFIG list`'
+  - 'if none is the leader, promote the freshest: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
+  postgres-patroni-strict rejoin:
+  - on each old member, move PostgreSQL's data directory aside before Patroni starts, because a rewind erases what only it has
+  - 'start Patroni, which copies the leader, and wait until the member has no lag: `patronictl -c CONFIG list`'
+  postgres-patroni-sync freshest:
+  - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
+  - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
+  postgres-patroni-sync promote:
+  - 'wait until this lists each survivor as running, and no lost leader: `patronictl -c CONFIG list`'
+  - 'if none is the leader, promote the freshest: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
+  postgres-patroni-sync rejoin:
+  - on each old member, move PostgreSQL's data directory aside before Patroni starts, because a rewind erases what only it has
+  - 'start Patroni, which copies the leader, and wait until the member has no lag: `patronictl -c CONFIG list`'
