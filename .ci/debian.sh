@@ -1,0 +1,58 @@
+# shellcheck shell=bash
+# Minimal Debian 12 systems, for the scripts that source this file. Debian is bootstrapped once, into
+# build/debian.tar, and each script gets a copy in $root, which is removed when the script ends.
+# $log has the output of the last command.
+
+scratch=$(mktemp -d)
+trap 'rm -rf --one-file-system "$scratch"' EXIT
+root=$scratch/root log=$scratch/log
+# A directory of this machine that the system can read as /mnt
+shared_directory=''
+
+skip() { # REASON
+	echo "${0##*/}: skipped the test in a minimal Debian: $1"
+	exit 77
+}
+
+fail() { # MESSAGE
+	grep -B 30 ' FAILED' "$log" || true
+	tail -n 80 "$log"
+	echo "${0##*/} FAILED: $1"
+	exit 1
+}
+
+bootstrap_debian() {
+	sh .ci/setup bare || skip 'no mmdebstrap'
+	mmdebstrap --quiet --variant=apt --dpkgopt=force-unsafe-io bookworm "$scratch/debian.tar" >"$log" 2>&1 ||
+		skip "no Debian mirror ($(tail -n 1 "$log"))"
+	mkdir -p build
+	mv "$scratch/debian.tar" build/debian.tar
+}
+
+# Creates a system with the essential packages, apt and these. Ends the script with exit status 77
+# without root, mmdebstrap or a mirror.
+new_debian() { # PACKAGE...
+	unshare --mount --pid --net --fork true 2>/dev/null || skip 'not root'
+	[ build/debian.tar -nt .ci/debian.sh ] || bootstrap_debian
+	mkdir "$root"
+	tar -xf build/debian.tar -C "$root" --numeric-owner --exclude='./dev/*'
+	cp /etc/resolv.conf /etc/hosts "$root/etc/"
+	in_debian root apt-get update --error-on=any || skip "no Debian mirror ($(tail -n 1 "$log"))"
+	in_debian root DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@" ||
+		fail "can't install $*"
+}
+
+# Runs a command with the environment of a login without a locale. Mounts and processes end with it.
+in_debian() { # USER [NAME=VALUE]... COMMAND...
+	local user=$1 home=/home/$1 path=/usr/local/bin:/usr/bin:/bin
+	[ "$user" != root ] || home=/root path=$path:/usr/sbin:/sbin
+	# shellcheck disable=SC2016 # the inner shell expands
+	env root="$root" shared="$shared_directory" unshare --mount --pid --fork --kill-child sh -ec '
+		mount --make-rprivate /
+		mount -t proc proc "$root/proc"
+		mount --rbind /dev "$root/dev"
+		[ -z "$shared" ] || mount --bind -o ro "$shared" "$root/mnt"
+		exec "$@"' in_debian \
+		chroot --userspec="$user:$user" "$root" /usr/bin/env -i PATH="$path" HOME="$home" USER="$user" "${@:2}" \
+		>"$log" 2>&1 </dev/null
+}

@@ -1,0 +1,100 @@
+# shellcheck shell=bash
+# Runs the parts of .ci/run, and reports their times. A part is a function part_NAME that calls `step`.
+# If it has a function prepare_NAME, that compiles for it while earlier parts leave a core idle.
+
+logs=$(mktemp -d)
+preparing='' # the process group that compiles for later parts
+trap 'stop_preparing; rm -rf "$logs"' EXIT
+
+# Runs a command, and ends the run if it fails. Exit status 77 means that this machine can't run it.
+step() { # NAME COMMAND...
+	local status result TIMEFORMAT='%R %U %S'
+	printf '\n==== %s: %s\n' "$part" "$1"
+	set +e # before ||, the shell would ignore the set -e below
+	(time { (set -e; "${@:2}") 2>&1; }) 2>"$logs/time"
+	status=$?
+	set -e
+	case $status in
+	0) result='' ;;
+	77) result=' (skipped)' ;;
+	*) result=" FAILED with exit status $status" ;;
+	esac
+	printf '%s\t%s\t%s\n' "$part" "$1$result" "$(tail -n 1 "$logs/time" | tr ' ' '\t')" >>"$logs/steps"
+	if [ "$status" != 0 ] && [ "$status" != 77 ]; then
+		print_times
+		echo "==== FAILED. To repeat this part, run: .ci/run $part"
+		exit 1
+	fi
+}
+
+skip() { # REASON
+	echo "skipped: $1"
+	exit 77
+}
+
+# Runs tests, and saves their output for the summary.
+summarized() { # COMMAND...
+	"$@" 2>&1 | tee "$logs/$part.tests"
+}
+
+# The parts run make again, so they report any error.
+start_preparing() { # PART...
+	local later
+	set -m # for a process group
+	(
+		renice -n 39 -p "$BASHPID"
+		for later; do
+			if declare -F "prepare_$later"; then MAKEFLAGS='' "prepare_$later"; fi
+		done
+	) >/dev/null 2>&1 &
+	preparing=$!
+	set +m
+}
+
+stop_preparing() {
+	[ -n "$preparing" ] || return 0
+	kill -- "-$preparing" 2>/dev/null || true
+	wait "$preparing" 2>/dev/null || true
+	preparing=''
+}
+
+print_times() {
+	printf '\n==== seconds on the clock, and of the processors\n'
+	awk -F '\t' '
+		function row(clock, processors, name) { return sprintf("%6.0f %6.0f  %s\n", clock, processors, name) }
+		!($1 in steps) { parts[++n] = $1 }
+		{
+			clock[$1] += $3
+			processors[$1] += $4 + $5
+			steps[$1] = steps[$1] row($3, $4 + $5, "    " $2)
+		}
+		END {
+			for (i = 1; i <= n; i++)
+				printf "%s%s", row(clock[parts[i]], processors[parts[i]], parts[i]), steps[parts[i]]
+		}' "$logs/steps"
+}
+
+print_test_results() {
+	local log
+	for log in "$logs"/*.tests; do
+		[ -e "$log" ] || continue
+		printf '\n==== results of %s\n' "$(basename "$log" .tests)"
+		grep -E '^((unit|term)/|\[(==========|  PASSED  |  FAILED  )\]|[a-z]+: .* passed|skipped: |[0-9]+ passed, )' "$log"
+	done
+}
+
+# Runs the part `setup`, and then these.
+run_parts() { # PART...
+	local part=setup
+	part_setup
+	for part; do
+		shift
+		[ "$part" != setup ] || continue
+		if declare -F "prepare_$part" >/dev/null; then stop_preparing; fi
+		[ -n "$preparing" ] || start_preparing "$@"
+		"part_$part"
+	done
+	print_test_results
+	print_times
+	echo "==== all steps passed ($SECONDS s)"
+}
