@@ -750,3 +750,15 @@
   text:
     - host m3 in main
     - db\s+if\s+m3\s+fails:\s+loses\s+its\s+primary;\s+failover\s+is\s+manual\s+if\s+m3\s+fails:\s+3\s+s\s+of\s+writes\s+may\s+not\s+be\s+copied
+
+- name: a-single-point-counts-its-shards
+  why: A service with two shards doesn't stop as a whole if one of them does.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2]
+    services:
+      db: {system: single, shards: {s1: [n1], s2: [n2]}}
+  run: cuts FILE --failures 1
+  exit: 0
+  text: ['n1 +1 .*db']

@@ -82,3 +82,18 @@
         - removed replica on host a2 in zone a
         - added replica on host c1 in zone c
         - (?s)earlier:\s+.*\s+1\s+of\s+3\s+replicas\s+left
+
+- name: an-invalid-check-changes-no-tolerance
+  why: A file that doesn't load has no tolerance to compare, and neither has the time before the first check.
+  steps:
+    - shell: |
+        good p.yaml
+        run 0 check --record p.yaml
+        echo 'x: [' >>p.yaml
+        run 1 check --record p.yaml
+        bad p.yaml
+        run 1 check --record p.yaml
+    - run: trend p.yaml --verbose
+      exit: 0
+      text: ['az .*: 0, was 1']
+      not_text: ['(?s) invalid .*, was ']

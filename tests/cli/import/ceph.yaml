@@ -1421,3 +1421,12 @@
           osd.7: {used: 28.1MB}
       mentions: |
         8 | 48 | 3
+
+- name: a-value-is-not-a-missing-ceph-field
+  why: The dump lacks min_size, even if that word is the value of another key.
+  fixture: import-real-ceph-up
+  steps:
+    - shell: |
+        sed -E -i.old 's/"min_size": ?[0-9]+/"removed": "min_size"/g' dump.json
+    - run: import tree.json dump.json pgs.json
+      text: ['(warning|error).*min_size']
