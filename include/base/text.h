@@ -86,6 +86,9 @@ const char *find_last_byte(const char *text, char c, size_t len);
 
 /* Compares two words without regard to case, spaces, dashes, underscores and dots. */
 bool is_same_word(const char *a, const char *b);
+/* Returns whether a text is one of several: is_any_of(kind, "Job", "CloneSet"). It can be NULL. */
+#define is_any_of(text, ...) is_in_list((text), (const char *const[]){__VA_ARGS__, NULL})
+bool is_in_list(const char *text, const char *const *words);
 
 /* ---- text for logs ---- */
 

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 
 #include "base/mem.h"
+#include "base/text.h"
 
 struct label {
 	const char *key, *value;
@@ -47,9 +48,5 @@ struct match_expression *new_equality(struct arena *a, const char *key, const ch
                                       struct match_expression *rest);
 bool expression_matches(const struct match_expression *e, const struct label *labels);
 bool selector_matches(const struct selector *s, const struct label *labels);
-
-/* Returns whether a text is one of several: is_any_of(kind, "Job", "CloneSet"). It can be NULL. */
-#define is_any_of(text, ...) is_in_list((text), (const char *const[]){__VA_ARGS__, NULL})
-bool is_in_list(const char *text, const char *const *words);
 
 #endif

@@ -12,8 +12,6 @@
 #ifndef REPORT_DIFF_H
 #define REPORT_DIFF_H
 
-#include <stdio.h>
-
 #include "analysis/analysis.h"
 #include "base/diag.h"
 #include "loader/loader.h"
@@ -63,17 +61,5 @@ typedef VEC(const struct diag *) diag_pointers;
  * now. Needs no analysis.
  */
 void diff_new_findings(const struct diff_file files[DIFF_SIDES], diag_pointers *ret);
-
-/* Writes the result for reviewers, followed by the reasons, worst first. */
-void diff_text(FILE *out, const struct diff *d, struct text_look look);
-/* The same with escaped names, so that they can't add markup, links or mentions. */
-void diff_markdown(FILE *out, const struct diff *d);
-/*
- * Writes the same as Markdown for a file without an old version: "NAME is new", and its errors and
- * warnings. `diags` may be NULL.
- */
-void diff_markdown_without_old(FILE *out, const char *name, const char *is,
-                               const struct diag_list *diags);
-void diff_json(FILE *out, const struct diff *d);
 
 #endif

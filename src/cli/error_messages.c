@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/did_you_mean.h"
-#include "cli/command_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/output_file_p.h"
 #include "cli/progress_p.h"
 #include "cli/text_output_p.h"
@@ -33,26 +33,21 @@ static void print_message(const char *who, const char *fmt, va_list ap)
 	fprintf(error_output(), "%s\n", sb_text(&line));
 }
 
-const struct command *current_command;
-
-static const char *command_prefix(void)
-{
-	return current_command && !current_command->unnamed ? current_command->name : NULL;
-}
+const char *current_command;
 
 int report_argument_error(const char *fmt, ...)
 {
 	va_list ap;
 
 	va_start(ap, fmt);
-	print_message(command_prefix(), fmt, ap);
+	print_message(current_command, fmt, ap);
 	va_end(ap);
 	return EXIT_USAGE;
 }
 
 int report_usage_error(const char *fmt, ...)
 {
-	const char *name = command_prefix();
+	const char *name = current_command;
 	va_list ap;
 
 	va_start(ap, fmt);

@@ -7,14 +7,12 @@
 #include "base/did_you_mean.h"
 #include "base/text.h"
 
-struct command;
-
 /* Errors in the use of a command: one message on standard error, and an exit status. */
 
 /* Returns standard error, after it flushed standard output and removed the progress line. */
 FILE *error_output(void);
 /* The command that these messages name, or NULL. */
-extern const struct command *current_command;
+extern const char *current_command;
 /* Prints "faultline check: MESSAGE", cleaned, and how to get help. Returns EXIT_USAGE. */
 __attribute__((format(printf, 1, 2)))
 int report_usage_error(const char *fmt, ...);

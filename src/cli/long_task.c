@@ -6,9 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/progress_p.h"
 #include "cli/text_output_p.h"
 

@@ -43,10 +43,25 @@ static enum options_result parse_all_options(struct invocation *in, struct parse
 	return fine || result != OPTIONS_OK ? result : OPTIONS_WRONG;
 }
 
+/* Returns whether the output is for programs. */
+static bool prints_data(const struct invocation *in)
+{
+	static const char *const data[] = {"json", "csv", "yaml", "patch", "kafka", "svg", "animation", "cast"};
+	const struct option_row *row = option_named(in->command->options, "format");
+	const char *format = "";
+
+	if (row && row->kind == OPTION_CHOICE)
+		format = row->choices[*(const int *)((const char *)&in->set + row->offset) - row->first];
+	for (size_t i = 0; i < COUNT_OF(data); i++)
+		if (!strcmp(format, data[i]))
+			return true;
+	return in->command->prints_data;
+}
+
 /* Runs a command. argv[0] is skipped. Without a command's name, --help shows the overview. */
 static int run_command(const struct command *command, bool named, int argc, char **argv)
 {
-	struct invocation in = {.command = current_command = command, .all = commands};
+	struct invocation in = {.command = command, .all = commands};
 	CLEANUP(sb_release) struct strbuf why = {0};
 	struct parsed_options parsed = {0};
 	CLEANUP(arena_release) struct arena arena = {0};
@@ -57,7 +72,8 @@ static int run_command(const struct command *command, bool named, int argc, char
 	in.nbefore = parsed.nbefore;
 	in.sources = parsed.sources;
 
-	choose_result_output(&in);
+	current_command = command->unnamed ? NULL : command->name;
+	choose_result_output(prints_data(&in));
 
 	int status = EXIT_OK;
 	if (result == OPTIONS_HELP) {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/duration.h"
+#include "cli/shell_p.h"
 
 /* The options of a command are a table, which is used for parsing, suggestions and help. */
 
@@ -68,7 +69,6 @@ struct option_row {
 	size_t old_choices; /* so many at the end of `choices` are earlier spellings, and not listed */
 };
 
-typedef VEC(const char *) word_list;
 static inline bool list_has(const word_list *list, const char *word)
 {
 	for (size_t i = 0; i < list->len; i++)

@@ -2,7 +2,12 @@
 #ifndef CLI_SHELL_P_H
 #define CLI_SHELL_P_H
 
-#include "cli/options_p.h"
+#include <stdbool.h>
+
+#include "base/mem.h"
+#include "base/strbuf.h"
+
+typedef VEC(const char *) word_list;
 
 /*
  * Splits a text at whitespace and adds the words, which belong to the arena. Supports quotes and

@@ -89,17 +89,9 @@ FILE *text_errors(void)
 
 static bool result_is_data;
 
-void choose_result_output(const struct invocation *in)
+void choose_result_output(bool is_data)
 {
-	static const char *const data[] = {"json", "csv", "yaml", "patch", "kafka", "svg", "animation", "cast"};
-	const struct option_row *row = option_named(in->command->options, "format");
-	const char *format = "";
-
-	if (row && row->kind == OPTION_CHOICE)
-		format = row->choices[*(const int *)((const char *)&in->set + row->offset) - row->first];
-	result_is_data = in->command->prints_data;
-	for (size_t i = 0; i < COUNT_OF(data); i++)
-		result_is_data |= !strcmp(format, data[i]);
+	result_is_data = is_data;
 }
 
 FILE *result_output(void)

@@ -20,8 +20,8 @@ FILE *text_errors(void);
  * be exact.
  */
 FILE *result_output(void);
-/* Called before the command runs. */
-void choose_result_output(const struct invocation *in);
+/* Called before the command runs. `is_data` says that its format is one for programs. */
+void choose_result_output(bool is_data);
 
 /* Prints a text of several lines to standard output, without control characters. */
 void print_clean(const char *text, size_t len);

@@ -83,10 +83,3 @@ bool selector_matches(const struct selector *s, const struct label *labels)
 			return false;
 	return true;
 }
-
-bool is_in_list(const char *text, const char *const *words)
-{
-	while (text && *words && strcmp(*words, text) != 0)
-		words++;
-	return text && *words;
-}

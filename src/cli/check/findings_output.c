@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/path.h"
+#include "cli/check/repository_settings_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"

@@ -9,6 +9,9 @@
 #include "rules/policy.h"
 #include "rules/suppress.h"
 
+enum fail_on { FAIL_ON_ERROR, FAIL_ON_WARNING, FAIL_ON_NOTE, FAIL_ON_NEVER };
+extern const char *const fail_words[]; /* by enum fail_on */
+
 /*
  * Settings from `.faultline.yaml` files for the files that `check` checks.
  *

@@ -3,41 +3,13 @@
 #define CLI_COURSE_EXERCISES_P_H
 
 #include "cli/command_input_p.h"
+#include "cli/course/answer_files_p.h"
 #include "course/grade.h"
-
-/* ---- exercises.c ---- */
 
 /*
  * Prints the task of the exercise in `s`, writes its starting file, or grades answers. The first
  * word names the exercise. Returns an exit status.
  */
 int run_exercise(const struct invocation *in, const struct command_input *s);
-
-/* ---- student_names.c ---- */
-
-bool has_yaml_name(const char *path);
-/*
- * Returns who handed in a file or a directory, as far as its path tells. `exercise` is the name of
- * the exercise. The result is in the arena.
- */
-const char *student_of_path(const char *path, bool is_directory, const char *exercise,
-                            struct arena *arena);
-
-/* ---- answer_files.c ---- */
-
-struct graded_files {
-	const struct assignment *assignment;
-	grade_list grades;
-	bool has_several_paths; /* then an empty directory is that of a student, and not of the class */
-	bool has_directory;
-	struct arena arena;
-};
-/*
- * Grades a file, or a directory: each file or subdirectory in it gets exactly one grade, which is
- * invalid if it has no answer. Returns EXIT_OK, or EXIT_IO after a message if `path` itself can't
- * be read.
- */
-int grade_path(struct graded_files *files, const char *path);
-void graded_files_release(struct graded_files *files);
 
 #endif

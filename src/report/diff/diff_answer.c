@@ -4,6 +4,7 @@
 #include "base/prose.h"
 #include "model/implied.h"
 #include "model/names.h"
+#include "report/diff/diff_answer_p.h"
 #include "report/diff/diff_p.h"
 #include "words/doubt_lines.h"
 

@@ -3,6 +3,7 @@
 
 #include "report/diagnostics.h"
 #include "report/diff/diff_p.h"
+#include "report/diff_report.h"
 #include "report/report_p.h"
 #include "report/tolerances.h"
 #include "words/name_words.h"

@@ -2,7 +2,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "report/diff/diff_answer_p.h"
 #include "report/diff/diff_p.h"
+#include "report/diff_report.h"
 
 void diff_text(FILE *out, const struct diff *d, struct text_look look)
 {

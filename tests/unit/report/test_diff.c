@@ -10,6 +10,7 @@
 
 #include "lib/analysed.h"
 #include "report/diff/diff_p.h"
+#include "report/diff_report.h"
 #include "rules/rule_list.h"
 
 struct judged_file {

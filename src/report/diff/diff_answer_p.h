@@ -1,0 +1,21 @@
+/* diff_answer - a comparison as a headline and tables, for text and Markdown */
+#ifndef REPORT_DIFF_DIFF_ANSWER_P_H
+#define REPORT_DIFF_DIFF_ANSWER_P_H
+
+#include "report/diff.h"
+#include "words/answer.h"
+
+enum diff_part {
+	DIFF_PART_HEADLINE, DIFF_PART_WORSE, DIFF_PART_NEW_FINDINGS, DIFF_PART_BETTER,
+	DIFF_PART_RESOLVED, DIFF_PART_CHANGED, DIFF_PARTS
+};
+/* All parts but the first have a table, which may be empty. The last one says what is assumed. */
+struct diff_answer { struct answer_form parts[DIFF_PARTS]; };
+
+void diff_answer_fill(const struct diff *d, bool is_verbose, struct diff_answer *ret);
+void diff_answer_release(struct diff_answer *a);
+/* See diff_markdown_without_old(). */
+void diff_answer_without_old(struct answer_form *a, const char *name, const char *is,
+                             const struct diag_list *diags);
+
+#endif
