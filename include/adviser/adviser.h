@@ -9,7 +9,6 @@
 
 #include "analysis/batches.h"
 #include "analysis/suggest.h"
-#include "model/advice.h"
 #include "model/changed_model.h"
 
 /*

@@ -18,6 +18,8 @@
 
 #include "base/work_limit.h"
 #include "engine/evaluate.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 #define IN_NO_DOMAIN UINT16_MAX
 

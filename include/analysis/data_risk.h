@@ -8,7 +8,7 @@
 #define ANALYSIS_DATA_RISK_H
 
 #include "engine/outcome.h"
-#include "model/actions.h"
+#include "engine/state.h"
 
 struct data_risk {
 	VEC(uint32_t) shards; /* shards for which some domain is such a risk */

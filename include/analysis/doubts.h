@@ -7,7 +7,7 @@
 #ifndef ANALYSIS_DOUBTS_H
 #define ANALYSIS_DOUBTS_H
 
-#include "analysis/readings.h"
+#include "analysis/doubt_lists.h"
 #include "engine/harm.h"
 
 /* ---- before a step: does a yes hold? ---- */

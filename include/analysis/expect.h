@@ -2,7 +2,7 @@
 #ifndef ANALYSIS_EXPECT_H
 #define ANALYSIS_EXPECT_H
 
-#include "analysis/situation.h"
+#include "engine/state.h"
 #include "model/lesson.h"
 
 /* The choices of each topic, from best to worst. A time has the ranges of time_limits(). */

@@ -2,7 +2,7 @@
 #ifndef ANALYSIS_LEADERS_H
 #define ANALYSIS_LEADERS_H
 
-#include "analysis/situation.h"
+#include "engine/state.h"
 
 struct leaders {
 	uint16_t known[MAX_SIDES]; /* replicas; in a split brain, each side has one */

@@ -2,7 +2,6 @@
 #ifndef ANALYSIS_MAINTENANCE_H
 #define ANALYSIS_MAINTENANCE_H
 
-#include "analysis/analysis.h"
 #include "analysis/data_risk.h"
 #include "analysis/doubts.h"
 #include "analysis/load.h"
@@ -10,8 +9,6 @@
 #include "base/mem.h"
 #include "engine/harm.h"
 #include "engine/state.h"
-#include "model/members.h"
-#include "model/moves.h"
 
 #define MAINTENANCE_MAX_HEADROOM 8u
 

@@ -2,7 +2,7 @@
 #ifndef ANALYSIS_NEXT_FAILURE_H
 #define ANALYSIS_NEXT_FAILURE_H
 
-#include "engine/state.h"
+#include "analysis/analysis.h"
 
 struct next_failure {
 	/* The worst of these domains in the order BY_NEXT_FAILURE. */

@@ -2,8 +2,6 @@
 #ifndef ANALYSIS_PROFILE_H
 #define ANALYSIS_PROFILE_H
 
-#include "analysis/latency.h"
-#include "analysis/survive.h"
 #include "analysis/traffic.h"
 
 struct profile {

@@ -9,7 +9,6 @@
 #define ANALYSIS_REPLICA_TABLE_H
 
 #include "analysis/situation.h"
-#include "base/table.h"
 
 /* ---- columns: replica_columns.c ---- */
 

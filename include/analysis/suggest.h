@@ -12,7 +12,6 @@
 #include "analysis/analysis.h"
 #include "analysis/load.h"
 #include "model/advice.h"
-#include "model/members.h"
 #include "model/moves.h"
 
 struct suggest_question {

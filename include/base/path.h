@@ -5,8 +5,6 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "base/mem.h"
-
 /* Returns the part after the last slash. */
 const char *path_file_name(const char *path);
 /* Returns the path without symbolic links, or NULL with errno. The caller frees it. */

@@ -11,7 +11,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/ascii.h"
 #include "base/strbuf.h"
 
 /*

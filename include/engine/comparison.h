@@ -3,7 +3,7 @@
 #define ENGINE_COMPARISON_H
 
 #include "base/table.h"
-#include "engine/condition.h"
+#include "engine/outcome.h"
 
 #define DIFF_EXAMPLES 3
 

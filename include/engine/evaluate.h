@@ -8,8 +8,9 @@
 #ifndef ENGINE_EVALUATE_H
 #define ENGINE_EVALUATE_H
 
-#include "base/table.h"
 #include "engine/state.h"
+#include "model/need.h"
+#include "model/semantics.h"
 
 typedef uint32_t transition_id;
 

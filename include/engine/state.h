@@ -13,7 +13,10 @@
 
 #include "base/strbuf.h"
 #include "engine/forecast_total.h"
-#include "model/model.h"
+#include "model/actions.h"
+#include "model/expr.h"
+#include "model/ids.h"
+#include "model/requirements.h"
 
 struct engine;
 struct state;

@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "engine/outcome.h"
-#include "model/model.h"
+#include "model/requirements.h"
 
 enum trouble {
 	TROUBLE_REPLICA_SHORT = 1 << 0,

@@ -21,15 +21,12 @@
 
 #include "base/diag.h"
 #include "base/mem.h"
-#include "base/table.h"
 #include "exports/doubts.h"
 #include "exports/live_outputs.h"
-#include "pods/drain_facts.h"
 #include "exports/stops.h"
-#include "model/model.h"
-#include "yaml/quoting.h"
-#include "yaml/to_json.h"
+#include "pods/drain_facts.h"
 #include "systems/pod_signs.h"
+#include "yaml/to_json.h"
 
 #define NOTHING UINT32_MAX /* no machine, shard, label, ... */
 

@@ -17,7 +17,7 @@
 #include "base/strbuf.h"
 #include "exports/exports.h"
 #include "imports/imported.h"
-#include "loader/loader.h"
+#include "yaml/source.h"
 
 struct exports {
 	/* Options that the caller sets after exports_begin(), like those in `inv.options`. */

@@ -3,7 +3,6 @@
 #define IMPORTS_FROM_MANIFESTS_H
 
 #include "imports/imported.h"
-#include "loader/loader.h"
 #include "manifests/manifests.h"
 
 /* How many members a system needs to accept writes, as the engine evaluates it. */

@@ -4,7 +4,7 @@
 
 #include "base/diag.h"
 #include "base/mem.h"
-#include "model/model.h"
+#include "model/ids.h"
 #include "pods/drain_facts.h"
 
 /* Data about an imported placement; zeroed for a placement file. */

@@ -4,7 +4,6 @@
 
 #include "base/diag.h"
 #include "imports/from_exports.h"
-#include "loader/loader.h"
 
 /* Adds a warning for each setting in an output that isn't as a placement file assumes. */
 void compare_settings(const struct model *m, const struct source *output, struct diag_list *diags);

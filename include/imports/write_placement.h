@@ -7,7 +7,6 @@
 #include "exports/exports.h"
 #include "exports/inventory.h"
 #include "imports/from_exports.h"
-#include "loader/loader.h"
 
 /* Exports that the new file refers to with `from`, instead of containing their data. */
 struct referred_exports {

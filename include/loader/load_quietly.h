@@ -2,7 +2,7 @@
 #ifndef LOADER_LOAD_QUIETLY_H
 #define LOADER_LOAD_QUIETLY_H
 
-#include "model/model.h"
+#include "model/ids.h"
 #include "yaml/source.h"
 
 /*

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/diag.h"
-#include "model/model.h"
+#include "model/ids.h"
 #include "yaml/source.h"
 
 enum load_result {

@@ -17,9 +17,9 @@
 #ifndef LOADER_REWRITE_H
 #define LOADER_REWRITE_H
 
-#include "loader/loader.h"
 #include "model/changed_model.h"
 #include "model/moves.h"
+#include "yaml/source.h"
 
 /* Replaces bytes `start` to `end` of the old text. */
 struct text_change {

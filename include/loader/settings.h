@@ -18,7 +18,7 @@
 #include <stddef.h>
 
 #include "base/diag.h"
-#include "loader/loader.h"
+#include "yaml/source.h"
 
 /* A text and its position; `text` is NULL if the file doesn't set it. */
 struct scalar {

@@ -5,8 +5,7 @@
 #include <stddef.h>
 
 #include "base/completions.h"
-#include "base/strbuf.h"
-#include "model/model.h"
+#include "model/ids.h"
 
 /*
  * Offers what can follow `words`, which are complete: actions, domains, services, shards, 'and',

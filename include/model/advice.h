@@ -7,8 +7,11 @@
 #ifndef MODEL_ADVICE_H
 #define MODEL_ADVICE_H
 
+#include "base/duration.h"
 #include "model/edits.h"
 #include "model/level_names.h"
+#include "model/model.h"
+#include "model/topology.h"
 
 enum advice_kind {
 	ADVICE_CHANGES, /* the real system has to change */

@@ -2,7 +2,9 @@
 #ifndef MODEL_BEHAVIOR_H
 #define MODEL_BEHAVIOR_H
 
-#include "model/model.h"
+#include <stdbool.h>
+
+#include "model/ids.h"
 
 /* What a key accepts, and the type of its member in struct semantics. */
 enum behavior_type {

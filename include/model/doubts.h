@@ -15,7 +15,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "model/model.h"
+#include "model/ids.h"
+#include "model/need.h"
+
+struct changed_semantics;
 
 enum doubt_reading {
 	/* those that a file can state */

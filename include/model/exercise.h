@@ -2,7 +2,8 @@
 #ifndef MODEL_EXERCISE_H
 #define MODEL_EXERCISE_H
 
-#include "model/model.h"
+#include "model/requirements.h"
+#include "model/scenario.h"
 
 struct allowed_words { const char **all; uint32_t n; };
 

@@ -10,7 +10,6 @@
 #include <stdint.h>
 
 #include "base/mem.h"
-#include "base/strbuf.h"
 
 enum count_kind { COUNT_NUMBER, COUNT_MAJORITY, COUNT_ALL };
 enum scope_kind { SCOPE_WHOLE, SCOPE_EACH, SCOPE_MOST, SCOPE_NUMBER, SCOPE_LOCAL };

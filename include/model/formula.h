@@ -14,7 +14,8 @@
 
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "model/model.h"
+#include "model/roles.h"
+#include "model/semantics.h"
 
 /* Number of replicas of a shard by role. */
 struct role_counts { uint32_t of[ROLES]; };

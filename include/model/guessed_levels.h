@@ -2,7 +2,9 @@
 #ifndef MODEL_GUESSED_LEVELS_H
 #define MODEL_GUESSED_LEVELS_H
 
-#include "model/model.h"
+#include <stdbool.h>
+
+#include "model/ids.h"
 
 /* The levels of a file that names none, from the widest to the narrowest. */
 #define USUAL_LEVELS 5

@@ -2,7 +2,7 @@
 #ifndef MODEL_IMPLIED_H
 #define MODEL_IMPLIED_H
 
-#include "model/model.h"
+#include "model/service.h"
 
 /* Returns the number of shards that the file has. Those of implied services come after them. */
 uint32_t count_own_shards(const struct model *m);

@@ -2,7 +2,9 @@
 #ifndef MODEL_LESSON_H
 #define MODEL_LESSON_H
 
-#include "model/model.h"
+#include "base/diag.h"
+#include "model/actions.h"
+#include "model/ids.h"
 
 enum lesson_act { LESSON_SAY, LESSON_SHOW, LESSON_ASK, LESSON_DO };
 

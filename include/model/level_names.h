@@ -2,10 +2,11 @@
 #ifndef MODEL_LEVEL_NAMES_H
 #define MODEL_LEVEL_NAMES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/model.h"
+#include "model/ids.h"
 
 /* Returns the number of a level from 1, or 0. "shared" and "root" are not levels. */
 unsigned level_named(const struct model *m, const char *name, size_t len);

@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "model/model.h"
+#include "model/ids.h"
 
 /*
  * Adds another name of a machine, such as its address. `domain` is a reference to it. Only

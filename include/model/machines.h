@@ -19,7 +19,7 @@
 
 #include "base/csr.h"
 #include "base/table.h"
-#include "model/model.h"
+#include "model/ids.h"
 
 enum machine_use {
 	MACHINE_USABLE,

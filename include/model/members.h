@@ -6,9 +6,9 @@
 #ifndef MODEL_MEMBERS_H
 #define MODEL_MEMBERS_H
 
-#include "base/csr.h"
-#include "base/table.h"
-#include "model/model.h"
+#include "model/actions.h"
+#include "model/ids.h"
+#include "model/roles.h"
 
 /*
  * A replica of a changed shard. `was` is its previous index, or NEW_MEMBER. It is filled_member()

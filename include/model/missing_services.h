@@ -6,7 +6,10 @@
 
 #include <stdint.h>
 
-#include "model/model.h"
+#include "base/intern.h"
+#include "model/ids.h"
+#include "model/need.h"
+#include "model/semantics.h"
 
 /* A service with one shard that works while most of its members are up. */
 struct missing_service {

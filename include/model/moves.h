@@ -6,10 +6,11 @@
 #ifndef MODEL_MOVES_H
 #define MODEL_MOVES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/model.h"
+#include "model/ids.h"
 
 struct replica_move {
 	uint32_t shard;

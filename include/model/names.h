@@ -4,7 +4,10 @@
 #ifndef MODEL_NAMES_H
 #define MODEL_NAMES_H
 
+#include "base/strbuf.h"
+#include "model/ids.h"
 #include "model/model.h"
+#include "model/service.h"
 
 enum resolve_result { RESOLVE_OK, RESOLVE_UNKNOWN, RESOLVE_AMBIGUOUS };
 

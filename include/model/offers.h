@@ -2,7 +2,9 @@
 #ifndef MODEL_OFFERS_H
 #define MODEL_OFFERS_H
 
-#include "model/model.h"
+#include "model/ids.h"
+#include "model/roles.h"
+#include "model/service.h"
 
 /* What can be wrong with a service. A change is only tried against those that it names. */
 enum ailment {

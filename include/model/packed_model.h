@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 #include "base/packer.h"
-#include "model/model.h"
+#include "model/actions.h"
 
 /* Writes `m` and returns it, or creates the model that is read. */
 struct model *pack_model(struct packer *p, const struct model *m);

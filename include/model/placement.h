@@ -17,7 +17,9 @@
 #ifndef MODEL_PLACEMENT_H
 #define MODEL_PLACEMENT_H
 
-#include "model/model.h"
+#include <stdbool.h>
+
+#include "model/ids.h"
 
 #define MAX_PLACED 256              /* replicas of one shard */
 #define MAX_COPYSET_PLACES 10000000u /* permutations times candidates */

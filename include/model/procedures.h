@@ -2,7 +2,10 @@
 #ifndef MODEL_PROCEDURES_H
 #define MODEL_PROCEDURES_H
 
-#include "model/model.h"
+#include <stdbool.h>
+
+#include "model/ids.h"
+#include "model/service.h"
 
 enum procedure {
 	PROCEDURE_PROMOTE,  /* makes another replica the leader */

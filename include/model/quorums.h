@@ -5,7 +5,8 @@
 #include <string.h>
 
 #include "model/formula.h"
-#include "model/model.h"
+#include "model/ids.h"
+#include "model/semantics.h"
 
 #define MAX_REBUILD 1000000u
 

@@ -6,7 +6,8 @@
 #ifndef MODEL_REPLICA_INDEX_H
 #define MODEL_REPLICA_INDEX_H
 
-#include "model/model.h"
+#include "model/ids.h"
+#include "model/shard.h"
 
 struct located_replica { domain_id domain; uint16_t replica; };
 struct replica_range { const struct located_replica *at; size_t len; };

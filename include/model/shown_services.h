@@ -2,7 +2,8 @@
 #ifndef MODEL_SHOWN_SERVICES_H
 #define MODEL_SHOWN_SERVICES_H
 
-#include "model/model.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 static inline bool is_shard_of_part(const struct model *m, uint32_t shard)
 {

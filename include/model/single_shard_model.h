@@ -9,7 +9,10 @@
 
 #include <stdint.h>
 
+#include "model/ids.h"
 #include "model/model.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 struct single_shard_model {
 	struct model model; /* has only service 0 and shard 0 */

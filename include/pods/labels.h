@@ -9,7 +9,6 @@
 #include <stdbool.h>
 
 #include "base/mem.h"
-#include "base/text.h"
 
 struct label {
 	const char *key, *value;

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "model/model.h"
+#include "model/ids.h"
 
 /* maximum width of a line */
 #define PROSE_CELLS 88

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "model/model.h"
+#include "model/ids.h"
 
 /*
  * Prints what answers rest on, by service. Prints nothing if there is nothing. `files`: the files

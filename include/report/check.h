@@ -17,12 +17,11 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "analysis/survive.h"
 #include "base/diag.h"
-#include "loader/loader.h"
 #include "report/answer_report.h"
 #include "rules/requirement_results.h"
 #include "rules/suppress.h"
+#include "yaml/source.h"
 
 #define FINDINGS_FORMATS(X) X(text) X(json) X(gcc) X(github) X(gitlab) X(sarif) X(junit) X(xunit) \
 	X(checkstyle) X(rdjson)

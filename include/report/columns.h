@@ -21,7 +21,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/mem.h"
+#include "base/intern.h"
+#include "model/ids.h"
 #include "model/model.h"
 #include "report/format.h"
 #include "report/json.h"

@@ -17,12 +17,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "analysis/survive.h"
 #include "base/diag.h"
-#include "loader/loader.h"
-#include "manifests/manifests.h"
 #include "report/json.h"
 #include "rules/suppress.h"
+#include "yaml/source.h"
 
 /* Adds "12 shards: orders-0, orders-1 and 10 more" if a finding is about several shards. */
 void sb_add_affected_shards(struct strbuf *sb, const struct diag *d);

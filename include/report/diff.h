@@ -14,8 +14,7 @@
 
 #include "analysis/analysis.h"
 #include "base/diag.h"
-#include "loader/loader.h"
-#include "report/answer_report.h"
+#include "yaml/source.h"
 
 enum diff_side { DIFF_OLD, DIFF_NEW, DIFF_SIDES };
 

@@ -2,7 +2,6 @@
 #ifndef REPORT_DIFF_RESULT_H
 #define REPORT_DIFF_RESULT_H
 
-#include "analysis/survive.h"
 #include "base/table.h"
 #include "report/diff.h"
 

@@ -7,9 +7,9 @@
 
 #include <stdio.h>
 
-#include "analysis/maintenance.h"
 #include "analysis/next_failure.h"
 #include "base/strbuf.h"
+#include "model/scenario.h"
 #include "report/json.h"
 
 struct export_status {

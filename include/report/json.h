@@ -22,7 +22,7 @@
 
 #include "base/duration.h"
 #include "base/strbuf.h"
-#include "model/model.h"
+#include "model/ids.h"
 
 #define JSON_DEPTH 32
 

@@ -4,7 +4,8 @@
 
 #include <stdio.h>
 
-#include "model/model.h"
+#include "analysis/analysis.h"
+#include "model/requirements.h"
 #include "report/answer_report.h"
 #include "report/format.h"
 

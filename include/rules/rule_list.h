@@ -2,7 +2,7 @@
 #ifndef RULES_RULE_LIST_H
 #define RULES_RULE_LIST_H
 
-#include "analysis/survive.h"
+#include "analysis/analysis.h"
 #include "base/diag.h"
 
 struct rule {

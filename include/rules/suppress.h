@@ -9,7 +9,6 @@
 #include "base/diag.h"
 #include "base/ignore_comment.h"
 #include "base/strbuf.h"
-#include "engine/state.h"
 
 /* The selected codes. If it is zeroed, all are selected. */
 struct selection {

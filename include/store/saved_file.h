@@ -2,8 +2,8 @@
 #ifndef STORE_SAVED_FILE_H
 #define STORE_SAVED_FILE_H
 
-#include "loader/loader.h"
 #include "store/journal.h"
+#include "yaml/source.h"
 
 /*
  * Returns the file and its inclusions in the form for a journal, without its own hash. The texts

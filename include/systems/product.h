@@ -6,7 +6,7 @@
 #ifndef SYSTEMS_PRODUCT_H
 #define SYSTEMS_PRODUCT_H
 
-#include "model/model.h"
+#include "model/service.h"
 #include "systems/pod_signs.h"
 #include "yaml/errors.h"
 #include "yaml/tree.h"

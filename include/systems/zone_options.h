@@ -2,7 +2,7 @@
 #ifndef SYSTEMS_ZONE_OPTIONS_H
 #define SYSTEMS_ZONE_OPTIONS_H
 
-#include "systems/catalog.h"
+#include "systems/pod_signs.h"
 
 struct zone_setting {
 	const char *key;

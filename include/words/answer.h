@@ -26,8 +26,7 @@
 #ifndef WORDS_ANSWER_H
 #define WORDS_ANSWER_H
 
-#include "base/strbuf.h"
-#include "model/model.h"
+#include "base/duration.h"
 #include "words/name_words.h"
 
 /* How a text stands out. The words say the same, so that nothing depends on color. */

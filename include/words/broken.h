@@ -3,7 +3,7 @@
 #define WORDS_BROKEN_H
 
 #include "base/strbuf.h"
-#include "model/model.h"
+#include "model/requirements.h"
 
 /* Adds "writes and reads stop for 3 shards". `targets` has a bit for each enum target. */
 void sb_add_broken(struct strbuf *sb, unsigned targets, uint64_t shards);

@@ -5,8 +5,9 @@
 #ifndef WORDS_DOUBT_WORDS_H
 #define WORDS_DOUBT_WORDS_H
 
-#include "analysis/doubts.h"
 #include "base/strbuf.h"
+#include "model/actions.h"
+#include "model/doubts.h"
 
 struct assumed_setting;
 

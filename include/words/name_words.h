@@ -2,7 +2,9 @@
 #ifndef WORDS_NAME_WORDS_H
 #define WORDS_NAME_WORDS_H
 
+#include "base/intern.h"
 #include "base/strbuf.h"
+#include "model/ids.h"
 #include "model/model.h"
 
 /* Adds the name of a service, a shard or a level. */

@@ -7,7 +7,7 @@
 
 #include "analysis/outcome_table.h"
 #include "analysis/recovery_plan.h"
-#include "words/vocabulary.h"
+#include "words/answer.h"
 
 /* DETAIL_ALL is --verbose: nothing is folded, and there are more columns and lines. */
 enum detail { DETAIL_DECISIVE, DETAIL_ALL };

@@ -4,8 +4,9 @@
 
 #include <stdio.h>
 
+#include "base/duration.h"
 #include "base/strbuf.h"
-#include "model/model.h"
+#include "model/ids.h"
 
 /*
  * Adds a text like sb_addf. These placeholders add clean text:

@@ -5,7 +5,9 @@
 #ifndef WORDS_PLAIN_WORDS_H
 #define WORDS_PLAIN_WORDS_H
 
-#include "words/outcome_answer.h"
+#include "analysis/outcome_table.h"
+#include "analysis/recovery_plan.h"
+#include "words/answer.h"
 
 /* Adds "orders has 3 copies." or "payments has 24 partitions, with 3 copies each." */
 void sb_add_introduction(struct strbuf *sb, const struct model *m);

@@ -5,7 +5,9 @@
 #ifndef WORDS_PROBLEM_TABLE_H
 #define WORDS_PROBLEM_TABLE_H
 
-#include "words/outcome_answer.h"
+#include "analysis/outcome_table.h"
+#include "analysis/recovery_plan.h"
+#include "words/answer.h"
 
 /*
  * Adds each problem with its way out, and the lines about sides, causes and pauses. Services

@@ -5,8 +5,10 @@
 #ifndef WORDS_REQUIREMENT_H
 #define WORDS_REQUIREMENT_H
 
+#include "base/diag.h"
 #include "base/strbuf.h"
-#include "model/model.h"
+#include "model/ids.h"
+#include "model/service.h"
 
 /* Items are numbered: those of `spread`, then those of `survive`, then `rpo` and `rto` if set. */
 struct service_requirement { uint32_t service, item; };

@@ -8,8 +8,9 @@
 #ifndef WORDS_ROUGH_TIME_H
 #define WORDS_ROUGH_TIME_H
 
+#include "base/duration.h"
 #include "base/strbuf.h"
-#include "model/model.h"
+#include "model/ids.h"
 
 /* Without an `rto`, `check` prints a note for a longer pause. */
 #define LONG_PAUSE ((duration)5 * 60 * 1000 * 1000)

@@ -4,7 +4,6 @@
 
 #include "base/strbuf.h"
 #include "engine/state.h"
-#include "words/vocabulary.h"
 
 /*
  * Returns what has to happen until a shard with so many replicas accepts writes: "until promoted",

@@ -3,7 +3,7 @@
 #define WORDS_UNIT_WORDS_H
 
 #include "base/strbuf.h"
-#include "model/model.h"
+#include "model/ids.h"
 
 /* Returns or adds what the system calls a shard: "partition", "placement groups". */
 const char *unit_word(const struct service *sv, bool many);

@@ -5,10 +5,8 @@
 #ifndef WORDS_WHY_WORDS_H
 #define WORDS_WHY_WORDS_H
 
-#include "analysis/reasons.h"
 #include "base/strbuf.h"
 #include "engine/state.h"
-#include "model/model.h"
 
 /* `w` is the result of state_why for `shard`. w->replicas may be NULL. */
 

@@ -10,7 +10,6 @@
 #include "base/diag.h"
 #include "base/did_you_mean.h"
 #include "base/table.h"
-#include "base/text.h"
 #include "yaml/codes.h"
 
 /* An error in a node that an alias or range repeats is reported only once. */

@@ -9,11 +9,12 @@
 #ifndef ADVISER_ADVISER_P_H
 #define ADVISER_ADVISER_P_H
 
-#include "adviser/adviser.h"
-#include "analysis/latency.h"
-#include "model/machines.h"
 #include "analysis/fault.h"
-#include "rules/missed_requirements.h"
+#include "analysis/latency.h"
+#include "analysis/maintenance.h"
+#include "model/advice.h"
+#include "model/changed_model.h"
+#include "model/machines.h"
 
 /* A unit of the allowance is about a microsecond. */
 enum { QUICK_ALLOWANCE = 150000, THOROUGH_ALLOWANCE = 1500000 };

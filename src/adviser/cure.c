@@ -6,6 +6,7 @@
  */
 #include "adviser/adviser_p.h"
 
+#include "analysis/suggest.h"
 #include "model/level_names.h"
 #include "model/names.h"
 

@@ -1,6 +1,7 @@
 /* for_batches - the options with which `batches` can drain more domains */
 #include "adviser/adviser_p.h"
 
+#include "adviser/adviser.h"
 #include "words/name_words.h"
 
 /* A second plan takes as long as the first. */

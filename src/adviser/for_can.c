@@ -1,7 +1,7 @@
 /* for_can - the edits and the options that turn a no of `can` into a yes */
 #include "adviser/adviser_p.h"
 
-#include "model/level_names.h"
+#include "adviser/adviser.h"
 #include "words/doubt_words.h"
 #include "words/phrases.h"
 

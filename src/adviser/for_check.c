@@ -1,6 +1,8 @@
 /* for_check - advice for the findings of `check` */
 #include "adviser/adviser_p.h"
 
+#include "adviser/adviser.h"
+#include "rules/missed_requirements.h"
 #include "words/advice_words.h"
 
 /* ---- a problem that comes from dependencies ---- */

@@ -1,6 +1,7 @@
 /* for_suggest - tries the moves of `suggest`, and gives advice for what they leave */
 #include "adviser/adviser_p.h"
 
+#include "adviser/adviser.h"
 #include "base/bisect.h"
 #include "rules/missed_requirements.h"
 

@@ -1,9 +1,9 @@
 /* trial - applies a draft to the placement, asks again, and lists the problems that are left */
 #include "adviser/adviser_p.h"
 
-#include "analysis/needs.h"
 #include "analysis/survive.h"
 #include "model/names.h"
+#include "rules/missed_requirements.h"
 
 /* ---- the allowance ---- */
 

@@ -2,10 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/maintenance.h"
+#include "analysis/data_risk.h"
 #include "base/mem.h"
 #include "engine/evaluate.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 struct risk_search {
 	const struct model *m;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "engine/evaluate.h"
+#include "model/service.h"
 
 static replica_set only_replica(uint32_t i)
 {

@@ -8,7 +8,6 @@
 #define ANALYSIS_MAINTENANCE_P_H
 
 #include "analysis/analysis_p.h"
-#include "analysis/drain_harm_p.h"
 #include "analysis/maintenance.h"
 #include "analysis/next_failure.h"
 

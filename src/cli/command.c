@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/options_p.h"
 

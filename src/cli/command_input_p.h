@@ -8,8 +8,8 @@
 #include "cli/long_task_p.h"
 #include "cli/read_files_p.h"
 #include "imports/imported.h"
-#include "loader/loader.h"
-#include "loader/builtin_systems.h"
+#include "model/scenario.h"
+#include "systems/catalog.h"
 
 /* A loaded file and what a command needs of it: steps, state and analysis. */
 

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/text.h"
 #include "base/timestamp.h"
 #include "cli/command_p.h"
 #include "cli/file_arguments_p.h"

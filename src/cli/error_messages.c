@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/did_you_mean.h"
+#include "base/text.h"
 #include "cli/exit_status_p.h"
 #include "cli/output_file_p.h"
 #include "cli/progress_p.h"

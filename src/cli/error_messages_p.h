@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #include "base/did_you_mean.h"
-#include "base/text.h"
 
 /* Errors in the use of a command: one message on standard error, and an exit status. */
 

@@ -9,7 +9,9 @@
 #include "cli/pipes_p.h"
 #include "exports/exports.h"
 #include "exports/setting_output.h"
+#include "loader/loader.h"
 #include "manifests/manifests.h"
+#include "model/actions.h"
 
 bool is_action_name(const char *word)
 {

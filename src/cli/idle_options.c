@@ -2,6 +2,7 @@
 #include "cli/idle_options_p.h"
 
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/shell_p.h"
 
 /*

@@ -6,8 +6,7 @@
 
 #include "base/table.h"
 #include "cli/command_p.h"
-#include "cli/options_p.h"
-#include "loader/loader.h"
+#include "yaml/source.h"
 
 struct input {
 	const char *path; /* "-" for standard input */

@@ -7,10 +7,9 @@
 #include "base/prose.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
-#include "report/answer_report.h"
-#include "report/format.h"
 
 #define SERVICES_LISTED 6
 

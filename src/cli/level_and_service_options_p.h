@@ -4,7 +4,6 @@
 
 #include "analysis/analysis.h"
 #include "cli/command_p.h"
-#include "model/model.h"
 
 /* These return EXIT_OK, or EXIT_USAGE after a message. */
 

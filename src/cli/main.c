@@ -17,6 +17,7 @@
 #include "cli/complete_line_p.h"
 #include "cli/environment_options_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/idle_options_p.h"
 #include "cli/options_p.h"
 #include "cli/pipes_p.h"

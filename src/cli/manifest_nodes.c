@@ -10,6 +10,7 @@
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/pipes_p.h"
 #include "cli/read_files_p.h"
 #include "imports/from_manifests.h"

@@ -8,11 +8,9 @@
 #define CLI_MANIFEST_NODES_P_H
 
 #include "cli/command_p.h"
-#include "cli/inputs_p.h"
 #include "cli/options_p.h"
 #include "cli/read_files_p.h"
 #include "imports/imported.h"
-#include "loader/settings.h"
 
 #define NODES_ROW OPTION_ROW(0, "nodes", OPTION_TEXT, nodes, .argument = "NODES", \
 	.help = "for Kubernetes manifests: nodes as ZONESxNODES, or a file from 'kubectl get nodes -o " \

@@ -10,7 +10,7 @@
 
 #include <sys/stat.h>
 
-#include "loader/loader.h"
+#include "yaml/source.h"
 
 /* Returns whether a path leads to a file of this type, such as S_IFREG. */
 bool is_of_type(const char *path, mode_t type);

@@ -7,7 +7,7 @@
 
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
-#include "cli/live/connection_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/live/import_poller_p.h"
 #include "cli/live/known_members_p.h"
 #include "cli/live/live_cluster_p.h"
@@ -20,8 +20,8 @@
 #include "imports/from_exports.h"
 #include "imports/imported.h"
 #include "manifests/manifests.h"
-#include "model/assumed_setting.h"
 #include "model/machine_names.h"
+#include "model/model.h"
 
 /* Returns the name of a file for messages, without the temporary directory of outputs. */
 static const char *display_name(const struct options *set, const char *path)

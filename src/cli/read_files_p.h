@@ -7,6 +7,7 @@
 #include "cli/command_p.h"
 #include "imports/from_exports.h"
 #include "imports/imported.h"
+#include "loader/loader.h"
 
 /* The files of a placement, or the exports of a cluster. "-" is standard input. */
 struct files {

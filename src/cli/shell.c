@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "cli/options_p.h"
 
 #define BLANKS " \t\r\n"
 

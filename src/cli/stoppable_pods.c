@@ -5,6 +5,7 @@
 
 #include "cli/check/repository_settings_p.h"
 #include "model/doubts.h"
+#include "model/model.h"
 
 static bool may_stop(const workload_setting_list *settings, const char *workload)
 {

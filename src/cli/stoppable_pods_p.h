@@ -2,7 +2,9 @@
 #ifndef CLI_STOPPABLE_PODS_P_H
 #define CLI_STOPPABLE_PODS_P_H
 
-#include "model/model.h"
+#include <stdbool.h>
+
+#include "model/ids.h"
 
 /*
  * Settles the doubts about whether such workloads can lose their pods, as --assume does. The

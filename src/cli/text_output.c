@@ -12,8 +12,6 @@
 
 #include "base/platform.h"
 #include "base/text.h"
-#include "cli/command_p.h"
-#include "cli/options_p.h"
 
 enum line_start { LINE_BLANK, LINE_COLON, LINE_BEGUN };
 

@@ -4,9 +4,9 @@
 #ifndef CLI_TEXT_OUTPUT_P_H
 #define CLI_TEXT_OUTPUT_P_H
 
+#include <stdbool.h>
+#include <stddef.h>
 #include <stdio.h>
-
-#include "cli/command_p.h"
 
 /*
  * Standard output and standard error for text. GitHub and Azure run lines such as "::error::x" and

@@ -7,7 +7,6 @@
 #include "cli/commands/help_command_p.h"
 #include "cli/error_messages_p.h"
 #include "cli/file_arguments_p.h"
-#include "cli/options_p.h"
 #include "cli/pipes_p.h"
 #include "cli/shell_p.h"
 

@@ -5,6 +5,7 @@
 #include "base/prose.h"
 #include "course/answer_p.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 static const char *name_of(const struct model *m, uint32_t service)
 {

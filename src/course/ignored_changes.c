@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "course/answer_p.h"
-#include "model/names.h"
+#include "model/service.h"
 
 enum { MOST_IGNORED = 20, LONGEST_KEY = 40 };
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "course/answer_p.h"
-#include "model/names.h"
+#include "model/service.h"
 
 /* A value in `choose` or `roles`. */
 struct offer {

@@ -2,6 +2,7 @@
 #include "base/bisect.h"
 #include "engine/propagate_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 /* ---- finds the services and shards that a step affects ---- */
 

@@ -1,5 +1,5 @@
 /* answering_replicas - finds the replicas whose answers a write or a read needs */
-#include "engine/state_p.h"
+#include "engine/engine_p.h"
 
 /* Returns the ANSWERS_* bits of a replica after the step has settled. */
 static uint8_t may_answer(const struct eval *ev, uint16_t i)

@@ -6,6 +6,7 @@
  */
 #include "engine/limits_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 struct assumed_needs {
 	struct table limits;  /* by service and assumption: index into service_answers */

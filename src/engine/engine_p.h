@@ -10,9 +10,11 @@
 #define ENGINE_ENGINE_P_H
 
 #include "base/strbuf.h"
+#include "base/table.h"
 #include "engine/evaluate.h"
 #include "engine/verdict/step_p.h"
 #include "model/members.h"
+#include "model/topology.h"
 
 /* ---- need_graph.c: the dependency graph of the services ---- */
 

@@ -2,6 +2,7 @@
 #include "engine/harm.h"
 #include "engine/harm_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 #define NOTICED ((duration)10 * 1000 * 1000) /* us: shorter pauses are part of normal operation */
 

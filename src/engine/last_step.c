@@ -6,6 +6,7 @@
 #include "engine/harm.h"
 #include "engine/harm_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 /* ---- shards that the last step visited, and those that only pause with a dependency ---- */
 

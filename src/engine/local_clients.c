@@ -6,6 +6,7 @@
  */
 #include "engine/limits_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 static uint8_t limit_of(enum target target)
 {

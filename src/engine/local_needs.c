@@ -10,6 +10,7 @@
 
 #include "engine/limits_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 #define REACHED 0x80000000u /* marks a count in `alive` during count_connected() */
 

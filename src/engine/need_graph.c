@@ -6,6 +6,8 @@
 #include "base/sort.h"
 #include "base/table.h"
 #include "engine/engine_p.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 /*
  * Position of a depth-first search in a service. An explicit stack avoids deep recursion with very

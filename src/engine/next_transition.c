@@ -5,6 +5,7 @@
 #include "engine/propagate_p.h"
 #include "engine/state_p.h"
 #include "model/replica_index.h"
+#include "model/service.h"
 
 /* ---- the next transition of a shard ---- */
 

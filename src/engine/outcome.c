@@ -1,5 +1,5 @@
 /* outcome - the names of outcomes */
-#include "engine/state_p.h"
+#include "engine/state.h"
 
 const char *const answer_names[ANSWERS] = {"yes", "partial", "stale", "no"};
 const char *const data_names[DATA_VERDICTS] = {"safe", "tail", "stale", "backup", "lost"};

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 
 #include "engine/state_p.h"
+#include "model/service.h"
 
 /* [idle] the results of state_passed_pauses() and state_idle_pauses(), [nservices] each, or NULL */
 struct pause_cache { struct passed_pauses *pauses[2]; };

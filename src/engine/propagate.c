@@ -3,6 +3,7 @@
 
 #include "engine/propagate_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 /* ---- all affected shards of a step ---- */
 

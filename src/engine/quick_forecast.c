@@ -6,6 +6,7 @@
 #include "engine/stand_ins.h"
 #include "engine/state_p.h"
 #include "model/replica_index.h"
+#include "model/service.h"
 
 /* ---- shards in a place ---- */
 

@@ -3,6 +3,8 @@
 
 #include "base/mem.h"
 #include "engine/evaluate.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 static int64_t spare_of(const struct quorum_count *c)
 {

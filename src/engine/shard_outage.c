@@ -4,7 +4,8 @@
  * Transitions only know a shard's own replicas, so this is applied to their outcomes on demand,
  * like the losses in storage_loss.c. The shards go on with their failovers, as real ones do.
  */
-#include "engine/harm_p.h"
+#include "engine/state_p.h"
+#include "model/service.h"
 
 static struct stopping_shard first_shard_out(const struct engine *e, const struct service *sv,
                                              const transition_id *at)

@@ -3,6 +3,8 @@
 
 #include "engine/engine_p.h"
 #include "engine/verdict/replica_kinds_p.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 bool may_recover(const struct engine *e, transition_id start, recovery_set ways)
 {

@@ -11,6 +11,7 @@
 
 #include "engine/propagate_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 struct cycle_start {
 	const struct need_cycle *cycle;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "engine/state_p.h"
+#include "model/service.h"
 
 /* ---- history ---- */
 

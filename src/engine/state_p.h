@@ -10,6 +10,7 @@
 #define ENGINE_STATE_P_H
 
 #include "engine/engine_p.h"
+#include "model/shard.h"
 
 /* ---- segments.c: network partitions ---- */
 

@@ -3,6 +3,7 @@
 
 #include "engine/limits_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 /* ---- faults ---- */
 

@@ -5,6 +5,7 @@
  * the time in need_rto.c. Nobody knows which shard of the storage has the data: the worst counts.
  */
 #include "engine/state_p.h"
+#include "model/service.h"
 
 static uint8_t worse_verdict(uint8_t a, uint8_t b)
 {

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "engine/state_p.h"
+#include "model/service.h"
 
 static void summary_add(struct summary *sum, const struct outcome *o, uint32_t shards)
 {

@@ -1,6 +1,7 @@
 /* unmet_need - finds the unmet dependencies of a shard, for explanations */
 #include "engine/limits_p.h"
 #include "engine/state_p.h"
+#include "model/service.h"
 
 /*
  * Returns a higher number for a more serious effect: unavailable before partly available, and reads

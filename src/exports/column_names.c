@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#include "exports/inventory/inventory_p.h"
-
 #define MAX_HEADING_LENGTH 48u
 
 /*

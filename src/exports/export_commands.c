@@ -13,7 +13,6 @@
 #include "base/did_you_mean.h"
 #include "base/path.h"
 #include "exports/exports.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kind_texts_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "exports/text/lines_p.h"
 
 #define MAX_SEARCHED ((size_t)64 << 10) /* bytes at the beginning of a text */

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 
 static int compare_path(const void *path, const void *row)

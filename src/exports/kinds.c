@@ -1,7 +1,6 @@
 /* kinds - the list of all kinds of exports */
 #include "exports/kinds_p.h"
 
-#include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 
 const struct kind *const export_kinds[] = {

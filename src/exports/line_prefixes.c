@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "exports/prompts_p.h"
 #include "exports/recognize_p.h"
 #include "exports/text/lines_p.h"

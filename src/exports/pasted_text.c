@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "exports/prompts_p.h"
 #include "exports/reader_p.h"
 #include "exports/recognize_p.h"

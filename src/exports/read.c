@@ -4,7 +4,6 @@
 
 #include "base/merge_conflict.h"
 #include "base/messages.h"
-#include "base/text.h"
 #include "base/text_encoding.h"
 #include "exports/error_lines_p.h"
 #include "exports/export_commands_p.h"

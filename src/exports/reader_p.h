@@ -13,6 +13,7 @@
 #include "exports/text/json_reader_p.h"
 #include "exports/text/slice_p.h"
 #include "exports/text/text_locator_p.h"
+#include "model/roles.h"
 
 /* ---- the formats of a kind ---- */
 

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "base/text.h"
+#include "base/ascii.h"
 #include "exports/exports.h"
-#include "exports/reader_p.h"
+#include "exports/text/slice_p.h"
 #include "model/assumed_setting.h"
-#include "model/model.h"
+#include "model/service.h"
 
 /* ---- lines ---- */
 

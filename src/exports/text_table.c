@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/csv_p.h"
 #include "exports/text/wrapped_lines_p.h"

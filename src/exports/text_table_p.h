@@ -14,6 +14,7 @@
 #ifndef EXPORTS_TEXT_TABLE_P_H
 #define EXPORTS_TEXT_TABLE_P_H
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "exports/reader_p.h"
 #include "exports/text/lines_p.h"

@@ -7,8 +7,8 @@
 #include "base/table.h"
 #include "exports/inventory.h"
 #include "loader/load_quietly.h"
-#include "loader/loader.h"
 #include "model/names.h"
+#include "yaml/quoting.h"
 
 /* ---- does the system keep acknowledged writes? ---- */
 

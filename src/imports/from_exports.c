@@ -18,7 +18,6 @@
 #include "imports/imported.h"
 #include "imports/settings_from_outputs.h"
 #include "imports/write_placement.h"
-#include "loader/loader.h"
 #include "manifests/manifests.h"
 
 /* ---- reading ---- */

@@ -11,6 +11,7 @@
 #include "imports/from_exports.h"
 #include "imports/imported.h"
 #include "loader/load_quietly.h"
+#include "yaml/quoting.h"
 
 /* ---- systems ---- */
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "model/doubts.h"
 #include "model/names.h"
 
 static struct src_pos find_export_position(const struct imported *i, const struct model *m,

@@ -9,10 +9,12 @@
 #include "imports/from_exports.h"
 #include "imports/write_placement.h"
 #include "loader/load_quietly.h"
-#include "loader/loader.h"
 #include "model/assumed_setting.h"
 #include "model/doubts.h"
+#include "model/model.h"
+#include "model/service.h"
 #include "words/doubt_words.h"
+#include "yaml/quoting.h"
 
 /* Returns whether a service can have the setting. Not every value of a real system is modeled. */
 static bool is_valid_setting(const struct found_service *s, const char *key, const char *value)

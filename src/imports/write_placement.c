@@ -4,12 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "imports/from_exports.h"
-#include "loader/builtin_systems.h"
 #include "model/actions.h"
 #include "report/diagnostics.h"
-#include "report/format.h"
+#include "systems/catalog.h"
+#include "yaml/quoting.h"
 
 #define WIDTH 110u         /* maximum line length of lists */
 #define COMMENT_COLUMN 38u

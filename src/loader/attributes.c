@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/bisect.h"
 #include "base/messages.h"
 #include "loader/loader_p.h"

@@ -4,6 +4,7 @@
 
 #include "base/messages.h"
 #include "loader/loader_p.h"
+#include "model/names.h"
 
 struct need_text {
 	struct scalar mode, of, in;

@@ -9,7 +9,8 @@
 
 #include "base/messages.h"
 #include "exports/exports.h"
-#include "loader/loader_p.h"
+#include "loader/loader.h"
+#include "yaml/errors.h"
 
 #define MOST_KEYS 3
 #define MANIFEST "apiVersion"

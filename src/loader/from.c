@@ -14,6 +14,7 @@
 #include "exports/exports.h"
 #include "loader/doubts_p.h"
 #include "loader/system/system_p.h"
+#include "model/names.h"
 
 /* The shards of a service, which are consecutive. `taken`: a `from` has imported some of them. */
 struct service_shards { uint32_t service, first, end; bool taken; };

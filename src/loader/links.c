@@ -1,4 +1,5 @@
 /* links - reads the section `links` */
+#include "base/amount.h"
 #include "base/messages.h"
 #include "loader/loader_p.h"
 

@@ -14,6 +14,7 @@
 #include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/guessed_levels.h"
+#include "model/names.h"
 #include "yaml/encoding.h"
 #include "yaml/mistakes.h"
 

@@ -10,15 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/ranges.h"
 #include "base/mem.h"
+#include "base/ranges.h"
 #include "base/strbuf.h"
 #include "exports/stops.h"
 #include "loader/doubts_p.h"
 #include "loader/loader.h"
 #include "loader/settings.h"
 #include "model/build.h"
-#include "model/names.h"
+#include "model/service.h"
 #include "systems/pod_signs.h"
 #include "yaml/events.h"
 

@@ -7,8 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/messages.h"
 #include "loader/loader_p.h"
+#include "model/names.h"
 
 #define MOST_LOAD 1e18
 

@@ -9,7 +9,6 @@
 #include "base/ascii.h"
 #include "base/bisect.h"
 #include "base/messages.h"
-#include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
 
 /* Returns the built-in system that one of the file stands for, or NULL. */

@@ -6,6 +6,7 @@
 #include "base/prose.h"
 #include "loader/loader_p.h"
 #include "model/level_names.h"
+#include "model/names.h"
 
 /* ---- domains ---- */
 

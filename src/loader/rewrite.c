@@ -9,7 +9,9 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "base/table.h"
 #include "loader/load_quietly.h"
+#include "loader/loader.h"
 #include "loader/rewrite_p.h"
 #include "model/implied.h"
 

@@ -2,6 +2,8 @@
 #include "loader/rewrite_p.h"
 
 #include "base/ascii.h"
+#include "base/table.h"
+#include "model/service.h"
 
 struct key_writer {
 	const struct source *source; /* the file of the service */

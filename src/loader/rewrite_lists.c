@@ -14,6 +14,7 @@
 #include "base/sort.h"
 #include "loader/loader_p.h"
 #include "loader/rewrite_p.h"
+#include "model/names.h"
 #include "yaml/quoting.h"
 
 /* ---- lists of replicas in the text ---- */

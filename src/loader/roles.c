@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "loader/loader_p.h"
 
 /*

@@ -8,6 +8,8 @@
 #include "base/messages.h"
 #include "loader/loader_p.h"
 #include "model/lesson.h"
+#include "model/names.h"
+#include "model/scenario.h"
 
 #define MAX_BAD_STEPS 100 /* limit, because each error may search all names for similar ones */
 #define MAX_RANGE_ACTIONS 2000000u /* in the steps of a section that have ranges */

@@ -1,8 +1,10 @@
 /* services - reads the section `services` */
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/messages.h"
 #include "loader/system/system_p.h"
+#include "model/names.h"
 
 /* ---- fields ---- */
 

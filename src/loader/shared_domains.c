@@ -3,6 +3,7 @@
 
 #include "base/messages.h"
 #include "loader/loader_p.h"
+#include "model/names.h"
 
 struct shared_text {
 	struct scalar kind, effect;

@@ -9,6 +9,7 @@
 
 #include "base/messages.h"
 #include "base/prose.h"
+#include "base/text.h"
 #include "exports/inventory.h"
 #include "loader/loader_p.h"
 #include "model/guessed_levels.h"

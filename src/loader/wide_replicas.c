@@ -7,6 +7,7 @@
  */
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
+#include "model/names.h"
 
 /* ---- managed replicas ---- */
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
 
 void read_annotations(const struct resource *r, const struct yaml_node *metadata,

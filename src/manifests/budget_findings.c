@@ -5,6 +5,7 @@
 #include "base/messages.h"
 #include "base/text.h"
 #include "manifests/pod_index_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* A number or a percentage of the pods, rounded up. */

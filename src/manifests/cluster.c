@@ -8,6 +8,7 @@
 #include "base/prose.h"
 #include "base/table.h"
 #include "manifests/cluster_p.h"
+#include "manifests/selectors_p.h"
 
 static struct cluster *empty_cluster(void)
 {

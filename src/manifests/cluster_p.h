@@ -7,7 +7,7 @@
 #include "base/table.h"
 #include "manifests/manifests.h"
 #include "manifests/requests_p.h"
-#include "manifests/selectors_p.h"
+#include "pods/labels.h"
 
 #define ZONE_LABEL "topology.kubernetes.io/zone"
 #define OLD_ZONE_LABEL "failure-domain.beta.kubernetes.io/zone"

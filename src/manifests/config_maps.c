@@ -3,7 +3,9 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
+#include "systems/catalog.h"
 
 /* ---- the text of the configuration ---- */
 

@@ -1,5 +1,6 @@
 /* containers - reads the containers of a pod, to find its system */
 #include "manifests/workloads_p.h"
+#include "systems/catalog.h"
 
 static void add_words(struct container *c, const struct yaml_node *words)
 {

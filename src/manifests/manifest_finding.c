@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 struct diag *add_manifest_finding(struct manifests *m, const struct workload *w, const char *code,

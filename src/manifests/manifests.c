@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/bisect.h"
 #include "base/messages.h"
 #include "base/table.h"
 #include "manifests/workloads_p.h"

@@ -1,7 +1,6 @@
 /* origins - tells each finding which resource and which Helm template it is in */
 #include <string.h>
 
-#include "base/bisect.h"
 #include "manifests/workloads_p.h"
 
 /*

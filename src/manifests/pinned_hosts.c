@@ -1,6 +1,7 @@
 /* pinned_hosts - rules that name the nodes of a pod: N names are at most N nodes in any cluster */
 #include <string.h>
 
+#include "base/text.h"
 #include "manifests/workloads_p.h"
 
 #define MOST_NAMES 1000u /* of one workload that keep their node from one rule to the next */

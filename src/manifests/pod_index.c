@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "base/text.h"
 #include "manifests/pod_index_p.h"
 #include "manifests/workloads_p.h"
 

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/text.h"
 #include "manifests/pod_rules_p.h"
+#include "manifests/selectors_p.h"
 
 #define NAMESPACE_LABEL "kubernetes.io/metadata.name"
 #define MOST_SKEW 1000000u

@@ -10,7 +10,9 @@
 #include "base/ascii.h"
 #include "base/messages.h"
 #include "base/prose.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
+#include "systems/catalog.h"
 
 #define MOST_POOLS_NAMED 3u
 #define MOST_POOLS_COMPARED 100u /* rules of more are not compared with each other */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/path.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
 
 /* The value after a key, without the blanks and quotes around it. Returns its length. */

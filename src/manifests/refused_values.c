@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
 
 #define DIGITS "0123456789"

@@ -8,6 +8,8 @@
 
 #include "base/mem.h"
 #include "base/prose.h"
+#include "base/text.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 #include "yaml/quoting.h"
 

@@ -3,7 +3,9 @@
 
 #include "base/glob.h"
 #include "base/messages.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
+#include "systems/catalog.h"
 
 bool is_setting_for(const struct workload_setting *s, const char *space, const char *name)
 {

@@ -6,6 +6,8 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/messages.h"
+#include "base/text.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* ---- ports of nodes ---- */

@@ -2,7 +2,9 @@
 #include <string.h>
 
 #include "base/table.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
+#include "pods/workload_kinds.h"
 
 /* ---- pods of the same kind ---- */
 

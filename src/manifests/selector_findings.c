@@ -1,6 +1,7 @@
 /* selector_findings - selectors of scheduling rules that match no pod */
 #include "base/messages.h"
 #include "manifests/pod_index_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* ---- selectors that match no pod ---- */

@@ -8,6 +8,7 @@
 
 #include "base/ascii.h"
 #include "base/messages.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
 
 #define LONGEST_TEXT 512u /* longer ones are scripts and certificates */

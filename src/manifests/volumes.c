@@ -11,6 +11,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 static const struct { const char *provisioner; enum volume_scope scope; } provisioners[] = {

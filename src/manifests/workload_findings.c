@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/messages.h"
 #include "base/prose.h"
+#include "base/text.h"
 #include "manifests/workloads_p.h"
 
 #define MOST_PODS_NAMED 5u

@@ -5,7 +5,10 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/messages.h"
+#include "base/text.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
+#include "pods/workload_kinds.h"
 
 uint32_t replica_number(const struct resource *r, const struct yaml_node *node, uint32_t otherwise)
 {

@@ -10,8 +10,6 @@
 #include "manifests/requests_p.h"
 #include "manifests/worst_placement_p.h"
 #include "pods/pods_needed.h"
-#include "pods/workload_kinds.h"
-#include "systems/catalog.h"
 
 /* Pools of one cluster with the same task, such as one in each zone. */
 struct pool_group {

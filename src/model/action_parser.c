@@ -12,6 +12,8 @@
 #include "model/actions_p.h"
 #include "model/machine_names.h"
 #include "model/names.h"
+#include "model/scenario.h"
+#include "model/topology.h"
 
 bool split_action_words(const char *text, struct arena *arena, word_vec *ret)
 {

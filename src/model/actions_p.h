@@ -3,7 +3,7 @@
 #define MODEL_ACTIONS_P_H
 
 #include "model/actions.h"
-#include "model/model.h"
+#include "model/ids.h"
 
 /* The operands of an action. With `each`, several operands are separate actions. */
 struct verb_form {

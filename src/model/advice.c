@@ -1,5 +1,6 @@
 /* advice - rounds the times that advice asks people to write */
 #include "model/advice.h"
+#include "model/shard.h"
 
 duration round_time_up(duration time)
 {

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "model/semantics.h"
+
 const struct behavior_key behavior_keys[] = {
 #define MEMBER(member) \
 	.offset = offsetof(struct semantics, member), .size = sizeof(((struct semantics *)0)->member)

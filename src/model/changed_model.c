@@ -8,6 +8,7 @@
 #include "model/changed_model.h"
 
 #include "model/doubts.h"
+#include "model/service.h"
 
 #define LARGE_TEXT ((size_t)32 << 10)
 

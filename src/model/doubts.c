@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/glob.h"
+#include "model/model.h"
 
 const char *const reading_names[READINGS] = {
 	[READING_NONE] = "none",         [READING_STATE] = "state",   [READING_MORE] = "more",

@@ -2,8 +2,10 @@
 #include "model/edits.h"
 
 #include "base/bisect.h"
+#include "base/table.h"
 #include "model/model_p.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 bool make_setting_edit(uint32_t service, const char *key, const char *value, const char *replaces,
                        struct setting_edit *ret)

@@ -1,5 +1,6 @@
 /* lesson - facts about the lesson of a file. */
 #include "model/lesson.h"
+#include "model/service.h"
 
 bool lesson_has_writes(const struct model *m)
 {

@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/topology.h"
 
 unsigned level_named(const struct model *m, const char *name, size_t len)
 {

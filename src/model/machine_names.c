@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "model/names.h"
 #include "model/names_p.h"
+#include "model/topology.h"
 
 static uint64_t other_name_key(const char *text, size_t len)
 {

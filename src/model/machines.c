@@ -6,6 +6,7 @@
 #include "base/table.h"
 #include "model/implied.h"
 #include "model/level_names.h"
+#include "model/topology.h"
 
 static uint32_t end_replica_of(const struct model *m, uint32_t service)
 {

@@ -11,6 +11,7 @@
 #include "model/build.h"
 #include "model/model_p.h"
 #include "model/quorums.h"
+#include "model/service.h"
 
 void members_of_shard(const struct model *m, uint32_t shard, member_list *ret)
 {

@@ -4,8 +4,10 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/mem.h"
-#include "model/model_p.h"
+#include "model/members.h"
+#include "model/service.h"
 
 static struct semantics majority(struct arena *arena, const struct missing_service *x)
 {

@@ -9,6 +9,9 @@
 #include "base/mem.h"
 #include "model/model_p.h"
 #include "model/names.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 const struct role_info role_info[ROLES] = {
 	/*                  name        votes  acknowledges holds_data copies leads */

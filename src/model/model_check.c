@@ -3,7 +3,10 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "model/model.h"
+#include "model/roles.h"
+#include "model/service.h"
+#include "model/shard.h"
+#include "model/topology.h"
 
 static const char *check_domain(const struct model *m, domain_id d)
 {

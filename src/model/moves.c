@@ -2,6 +2,8 @@
 #include "model/moves.h"
 
 #include "base/bisect.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 /* Returns NULL if the file lists the replicas of the shard. */
 static const struct unlisted_shards *find_unlisted(const struct model *m, uint32_t shard)

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "model/names.h"
 #include "model/names_p.h"
+#include "model/topology.h"
 
 enum { MAX_LISTED = 5, MAX_EXAMPLES = 8 };
 

@@ -3,8 +3,9 @@
 #define MODEL_NAMES_P_H
 
 #include "base/csr.h"
+#include "base/intern.h"
 #include "base/table.h"
-#include "model/names.h"
+#include "model/ids.h"
 
 struct other_name { const char *text; domain_id domain; };
 

@@ -15,6 +15,7 @@
 #include "base/mem.h"
 #include "base/random.h"
 #include "base/sort.h"
+#include "model/topology.h"
 
 #define MAX_RING_STEPS 1000000000u /* limit for all shards together: takes some seconds */
 

@@ -8,6 +8,7 @@
 
 #include "base/ascii.h"
 #include "base/duration.h"
+#include "model/service.h"
 
 /* ---- quorum fields ---- */
 

@@ -2,7 +2,8 @@
 #include <string.h>
 
 #include "base/bisect.h"
-#include "model/model.h"
+#include "model/semantics.h"
+#include "model/service.h"
 
 /* ---- levels ---- */
 

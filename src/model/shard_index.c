@@ -7,9 +7,9 @@
 #include "base/csr.h"
 #include "base/mem.h"
 #include "base/table.h"
-#include "model/model.h"
 #include "model/model_p.h"
 #include "model/replica_index.h"
+#include "model/shard.h"
 
 struct model_index {
 	bool made;

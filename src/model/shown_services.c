@@ -2,6 +2,7 @@
 #include "model/shown_services.h"
 
 #include "base/mem.h"
+#include "model/topology.h"
 
 uint32_t count_shown_services(const struct model *m)
 {

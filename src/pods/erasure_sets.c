@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/platform.h"
+#include "base/text.h"
 #include "pods/pods_needed.h"
 
 #define MOST_IN_SET 16u

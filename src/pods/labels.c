@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
+
 /* ---- labels ---- */
 
 const struct label *new_label(struct arena *a, const char *key, const char *value,

@@ -6,6 +6,7 @@
 #include "base/sandboxed_child.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "query/query.h"
 #include "query/rule_process_p.h"
 #include "words/phrases.h"
 

@@ -8,7 +8,8 @@
 #include "analysis/traffic.h"
 #include "base/mem.h"
 #include "base/table.h"
-#include "query/query.h"
+#include "model/changed_model.h"
+#include "store/sql.h"
 
 enum table_id {
 	TABLE_LEVELS, TABLE_DOMAINS, TABLE_SHARED, TABLE_SHARED_MEMBERS, TABLE_SERVICES, TABLE_NEEDS,

@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/diag.h"
 #include "model/names.h"
+#include "query/query.h"
 #include "query/query_p.h"
 #include "query/rule_process_p.h"
 

@@ -4,7 +4,8 @@
 
 #include <stdio.h>
 
-#include "query/query_p.h"
+#include "analysis/analysis.h"
+#include "store/sql.h"
 
 enum rule_message_kind {
 	RULE_STARTED,            /* a rule starts; no text */

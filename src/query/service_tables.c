@@ -1,5 +1,6 @@
 /* service_tables - the tables `services`, `needs` and `scenarios` */
 #include "model/names.h"
+#include "model/scenario.h"
 #include "query/query_p.h"
 
 /* ---- services ---- */

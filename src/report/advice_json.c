@@ -1,7 +1,8 @@
 /* advice_json - advice as JSON */
 #include "report/advice_json.h"
 
-#include "model/names.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 static const char *verb_of_edit(const struct replica_edit *edit)
 {

@@ -4,14 +4,12 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "base/prose.h"
 #include "base/text.h"
 #include "loader/builtin_systems.h"
 #include "model/assumed_setting.h"
 #include "model/doubts.h"
 #include "report/answer_report.h"
 #include "report/assumptions.h"
-#include "report/report_p.h"
 #include "words/phrases.h"
 #include "words/doubt_words.h"
 

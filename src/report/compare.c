@@ -6,7 +6,6 @@
 #include "report/columns.h"
 #include "report/compare.h"
 #include "report/design_answers_p.h"
-#include "report/report_p.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
 

@@ -1,10 +1,12 @@
 /* compare_answer - what each service survives, and what that costs */
 #include "analysis/inner_latency.h"
 #include "analysis/needs.h"
+#include "base/amount.h"
 #include "model/shown_services.h"
 #include "report/design_answers_p.h"
+#include "words/answer_columns.h"
+#include "words/doubt_lines.h"
 #include "words/rough_time.h"
-#include "words/vocabulary.h"
 
 #define REASONS_SHOWN 10
 #define MOST_TRIALS 200000 /* shards times domains, to find the failures behind the times */

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "analysis/survive.h"
-#include "model/names.h"
 #include "report/columns.h"
 #include "report/cuts.h"
 #include "report/design_answers_p.h"

@@ -1,9 +1,11 @@
 /* cuts_answer - the smallest sets of domains that break each service, and why they do */
 #include <string.h>
 
-#include "base/sort.h"
 #include "report/cut_tally_p.h"
 #include "report/design_answers_p.h"
+#include "words/answer_columns.h"
+#include "words/doubt_lines.h"
+#include "words/unit_words.h"
 
 enum {
 	SETS_IN_TABLE = 16, /* are shared among the services, but each gets SETS_OF_SERVICE */

@@ -5,16 +5,12 @@
 #ifndef REPORT_DESIGN_ANSWERS_P_H
 #define REPORT_DESIGN_ANSWERS_P_H
 
+#include "analysis/survive.h"
 #include "report/compare.h"
 #include "report/cuts.h"
 #include "report/latency_report.h"
-#include "report/loss_report.h"
 #include "report/odds_report.h"
-#include "report/report_p.h"
 #include "report/traffic_report.h"
-#include "words/answer_columns.h"
-#include "words/doubt_lines.h"
-#include "words/unit_words.h"
 
 enum { SERVICES_IN_TABLE = 30, NAMES_IN_LINE = 4 };
 typedef VEC(uint32_t) named_ids;

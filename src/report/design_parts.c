@@ -3,9 +3,8 @@
 #include <string.h>
 
 #include "model/shown_services.h"
-#include "model/names.h"
 #include "report/design_answers_p.h"
-#include "words/vocabulary.h"
+#include "words/outcome_answer.h"
 #include "words/why_words.h"
 
 const char *design_service_name(struct answer_form *a, uint32_t service)

@@ -3,11 +3,9 @@
 
 #include <string.h>
 
-#include "base/text.h"
 #include "model/assumed_setting.h"
 #include "words/doubt_lines.h"
 #include "words/doubt_words.h"
-#include "words/phrases.h"
 
 static const char *service_name(const struct model *m, const struct doubt *d)
 {

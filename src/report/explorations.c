@@ -7,13 +7,14 @@
 #include "base/text.h"
 #include "base/timestamp.h"
 #include "engine/outcome.h"
-#include "exports/inventory.h"
+#include "model/scenario.h"
 #include "report/explorations.h"
 #include "report/file_changes.h"
 #include "report/json.h"
 #include "store/saved_file.h"
 #include "words/phrases.h"
 #include "words/vocabulary.h"
+#include "yaml/quoting.h"
 
 /* Adds text such as "2 steps, 1 undone". */
 static void sb_add_steps(struct strbuf *sb, const struct session_info *e)

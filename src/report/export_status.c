@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "analysis/maintenance.h"
 #include "base/prose.h"
 #include "model/actions.h"
 #include "report/export_status.h"

@@ -1,8 +1,10 @@
 /* latency_answer - how long the requests of each service wait for the network, and for whom */
 #include <inttypes.h>
 
-#include "base/sort.h"
 #include "report/design_answers_p.h"
+#include "report/report_p.h"
+#include "words/answer_columns.h"
+#include "words/doubt_lines.h"
 #include "words/why_words.h"
 
 #define CHANGES_EXPLAINED 5

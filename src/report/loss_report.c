@@ -8,6 +8,8 @@
 #include "report/design_answers_p.h"
 #include "report/loss_report.h"
 #include "report/report_p.h"
+#include "words/answer_columns.h"
+#include "words/doubt_lines.h"
 #include "words/name_words.h"
 
 /* ---- CSV and JSON ---- */

@@ -4,10 +4,13 @@
 #include "analysis/failover_time.h"
 #include "analysis/odds.h"
 #include "base/prose.h"
-#include "base/sort.h"
 #include "model/implied.h"
 #include "model/shown_services.h"
+#include "report/design_answers_p.h"
 #include "report/odds_reasons_p.h"
+#include "words/answer_columns.h"
+#include "words/doubt_lines.h"
+#include "words/unit_words.h"
 
 #define REASONS_SHOWN 10
 #define LEAST_SHARE 0.01   /* of a domain that is worth a row */

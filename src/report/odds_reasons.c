@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/failover_time.h"
-#include "base/sort.h"
+#include "report/design_answers_p.h"
 
 /* ---- rates ---- */
 

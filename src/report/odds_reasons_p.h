@@ -3,7 +3,8 @@
 #define REPORT_ODDS_REASONS_P_H
 
 #include "analysis/odds.h"
-#include "report/design_answers_p.h"
+#include "analysis/survive.h"
+#include "words/answer.h"
 
 /* `start` is the state that the analysis starts from. Each function leaves it unchanged. */
 struct odds_subject {

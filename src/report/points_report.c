@@ -5,6 +5,8 @@
 #include "model/names.h"
 #include "report/columns.h"
 #include "report/design_answers_p.h"
+#include "words/answer_columns.h"
+#include "words/doubt_lines.h"
 
 #define POINTS_SHOWN 30
 #define REASONS_SHOWN 8

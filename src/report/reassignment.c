@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "base/table.h"
-#include "loader/builtin_systems.h"
 #include "model/assumed_setting.h"
 #include "model/doubts.h"
 #include "model/names.h"
 #include "report/json.h"
 #include "report/reassignment.h"
+#include "systems/catalog.h"
 
 #define NO_BROKER UINT32_MAX
 

@@ -1,6 +1,7 @@
 /* recovery_json - a recovery plan and the ways out as JSON */
 #include "report/recovery_json.h"
 
+#include "model/service.h"
 #include "report/advice_json.h"
 #include "words/recovery_words.h"
 

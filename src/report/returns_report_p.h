@@ -2,7 +2,7 @@
 #ifndef REPORT_RETURNS_REPORT_P_H
 #define REPORT_RETURNS_REPORT_P_H
 
-#include "report/report_p.h"
+#include "report/json.h"
 
 /* Writes the array "then", if some service needs an operator after these places are back. */
 void json_completions(struct json *j, const struct model *m, const place_id *places, uint32_t n);

@@ -3,7 +3,6 @@
 #include <stdio.h>
 
 #include "report/recovery_json.h"
-#include "report/report_p.h"
 #include "report/revive_report.h"
 #include "words/doubt_lines.h"
 #include "words/name_words.h"

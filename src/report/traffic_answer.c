@@ -1,9 +1,13 @@
 /* traffic_answer - what replication sends and costs, the busiest links, and times to catch up */
 #include <math.h>
 
+#include "base/amount.h"
 #include "base/prose.h"
-#include "base/sort.h"
 #include "report/design_answers_p.h"
+#include "report/report_p.h"
+#include "words/answer_columns.h"
+#include "words/doubt_lines.h"
+#include "words/unit_words.h"
 
 static const char *name_copy_time(struct answer_form *a, double seconds)
 {

@@ -6,10 +6,8 @@
 #include <string.h>
 
 #include "base/table.h"
-#include "base/text.h"
 #include "base/timestamp.h"
 #include "report/columns.h"
-#include "report/diagnostics.h"
 #include "report/tolerances.h"
 #include "report/trend.h"
 #include "report/trend_edits_p.h"

@@ -5,7 +5,6 @@
 #include "analysis/analysis.h"
 #include "analysis/traffic.h"
 #include "model/guessed_levels.h"
-#include "model/names.h"
 #include "rules/check_p.h"
 #include "rules/missed_requirements.h"
 

@@ -1,10 +1,8 @@
 /* failure_text - describes the failures in a finding */
 #include <string.h>
 
-#include "model/names.h"
 #include "rules/check_p.h"
 #include "words/name_words.h"
-#include "words/phrases.h"
 
 #define PLACES_NAMED 4
 

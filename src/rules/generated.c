@@ -1,9 +1,9 @@
 /* generated - finds generated shards on machines of other services, FL417 */
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/messages.h"
 #include "base/table.h"
-#include "base/text.h"
 #include "model/names.h"
 #include "rules/check_p.h"
 #include "words/phrases.h"

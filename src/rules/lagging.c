@@ -1,5 +1,6 @@
 /* lagging - checks for data that is safe only while all replicas are in sync, FL408 */
 #include "base/messages.h"
+#include "model/members.h"
 #include "rules/check_p.h"
 #include "words/phrases.h"
 

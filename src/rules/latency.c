@@ -2,7 +2,6 @@
 #include "analysis/survive.h"
 #include "base/messages.h"
 #include "rules/check_p.h"
-#include "words/name_words.h"
 #include "words/phrases.h"
 
 #define DISTANT_FACTOR 10 /* factor between the latencies */

@@ -2,7 +2,6 @@
 #include "rules/level_table.h"
 
 #include "analysis/doubted_requirements.h"
-#include "analysis/readings.h"
 #include "analysis/survive.h"
 
 #define MOST_DOUBTED_REPLICAS 5000u

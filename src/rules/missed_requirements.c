@@ -4,7 +4,6 @@
 #include "analysis/analysis.h"
 #include "rules/check_p.h"
 #include "rules/missed_requirements.h"
-#include "rules/suppress.h"
 
 bool is_missed_requirement(const struct diag *d)
 {

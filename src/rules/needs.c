@@ -1,7 +1,6 @@
 /* needs - checks for failures that break a service through its dependencies, FL204 */
 #include "base/messages.h"
 #include "rules/check_p.h"
-#include "words/name_words.h"
 #include "words/phrases.h"
 
 bool is_plain_need(const struct need *need)

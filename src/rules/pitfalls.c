@@ -6,7 +6,6 @@
 #include "model/level_names.h"
 #include "model/names.h"
 #include "rules/check_p.h"
-#include "words/name_words.h"
 #include "words/phrases.h"
 #include "words/setting_words.h"
 

@@ -6,6 +6,7 @@
  */
 #include "analysis/reasons.h"
 #include "rules/check_p.h"
+#include "words/name_words.h"
 #include "words/phrases.h"
 
 enum { MAX_EXPLAINED_CAUSES = 8 };

@@ -7,6 +7,7 @@
 #include "analysis/analysis.h"
 #include "base/messages.h"
 #include "model/actions.h"
+#include "model/scenario.h"
 #include "rules/check_p.h"
 #include "words/broken.h"
 #include "words/phrases.h"

@@ -2,9 +2,9 @@
 #include <math.h>
 
 #include "analysis/traffic.h"
+#include "base/amount.h"
 #include "base/messages.h"
 #include "rules/check_p.h"
-#include "words/name_words.h"
 #include "words/phrases.h"
 
 /* Sets the reason, and the rest of the identity. */

@@ -4,7 +4,6 @@
 #include "analysis/spread.h"
 #include "analysis/survive.h"
 #include "base/messages.h"
-#include "base/prose.h"
 #include "model/guessed_levels.h"
 #include "rules/check_p.h"
 #include "words/name_words.h"

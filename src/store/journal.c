@@ -11,6 +11,7 @@
 #include "base/path.h"
 #include "base/platform.h"
 #include "base/work_limit.h"
+#include "store/db_p.h"
 #include "store/journal_p.h"
 
 /* ---- preparing the file, before SQLite opens it ---- */

@@ -1,6 +1,7 @@
 /* journal_checks - saved results of `check --record`: findings and tolerances by file and time */
 #include <stdio.h>
 
+#include "store/db_p.h"
 #include "store/journal_p.h"
 
 /* ---- writing ---- */

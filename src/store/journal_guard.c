@@ -7,7 +7,9 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "store/db_p.h"
 #include "store/journal_p.h"
+#include "store/sql.h"
 
 /* ---- limits ---- */
 

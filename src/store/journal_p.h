@@ -2,9 +2,9 @@
 #ifndef STORE_JOURNAL_P_H
 #define STORE_JOURNAL_P_H
 
-#include "store/db_p.h"
+#include <sqlite3.h>
+
 #include "store/journal.h"
-#include "store/sql.h"
 
 struct journal {
 	char *path;

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "store/db_p.h"
 #include "store/journal_p.h"
 
 static bool is_readable(struct journal *j)

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "store/db_p.h"
 #include "store/journal_p.h"
 
 struct pending_step {

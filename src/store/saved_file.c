@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/path.h"
+#include "loader/loader.h"
 
 bool read_file_from_journal(struct source *source, const char *path, const char **ret_why)
 {

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "base/ascii.h"
+#include "store/db_p.h"
 #include "store/sql_p.h"
 
 /* ---- the database ---- */

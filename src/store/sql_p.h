@@ -2,7 +2,8 @@
 #ifndef STORE_SQL_P_H
 #define STORE_SQL_P_H
 
-#include "store/db_p.h"
+#include <sqlite3.h>
+
 #include "store/sql.h"
 
 #define MAX_ARGUMENTS 50   /* per function call */

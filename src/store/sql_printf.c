@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "store/db_p.h"
 #include "store/sql_p.h"
 
 /*

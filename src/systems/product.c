@@ -1,6 +1,7 @@
 /* product - reads the keys of a system that describe its product */
 #include "systems/product.h"
 
+#include "base/text.h"
 #include "systems/values_p.h"
 
 #define LONGEST_SHARD_NAME 30

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
 #include "systems/catalog.h"
 #include "systems/values_p.h"
 

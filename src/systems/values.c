@@ -1,4 +1,5 @@
 /* values - reads the values in the definition of a system from a tree, and reports wrong ones */
+#include "base/text.h"
 #include "systems/values_p.h"
 
 const char *product_text(struct product_reader *r, const struct yaml_node *node)

@@ -1,6 +1,7 @@
 /* zone_options - reads zone_options.yaml when it is first needed */
 #include "systems/zone_options.h"
 
+#include "systems/catalog.h"
 #include "systems/values_p.h"
 
 static struct {

@@ -6,11 +6,11 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/types.h>
 #include <termios.h>
 #include <unistd.h>
 
-#include "base/text.h"
-#include "term/term_p.h"
+#include "base/mem.h"
 #include "term/terminal_p.h"
 
 #define PASTE_ON "\033[?2004h"

@@ -12,7 +12,6 @@
 #include <unistd.h>
 
 #include "base/descriptor.h"
-#include "base/text.h"
 #include "term/term_p.h"
 #include "term/terminal_p.h"
 

@@ -7,6 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "ui/core/ui_actions_p.h"
+#include "ui/view/hand_view_p.h"
+#include "ui/view/view_p.h"
+
 /* ---- moving the selection ---- */
 
 static void run_move(struct ui *ui, int by)

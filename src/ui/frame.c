@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "ui/view/view_p.h"
+
 static void put_sentences(const struct ui *ui, struct grid *g)
 {
 	lines_put(&ui->sentences, 0, g,

@@ -1,4 +1,5 @@
 /* headless - drives the explorer without a terminal, for documentation, tests and scripts. */
+#include "ui/core/ui_actions_p.h"
 #include "ui/ui_p.h"
 
 void ui_finish_work(struct ui *ui)

@@ -2,7 +2,12 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
+#include "model/names.h"
+#include "ui/core/ui_actions_p.h"
 #include "ui/ui_p.h"
+#include "ui/view/hand_view_p.h"
+#include "ui/view/view_p.h"
 
 /* ---- which keys ---- */
 

@@ -4,7 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "model/action_completion.h"
+#include "ui/view/view_p.h"
 
 /* Offers commands of the explorer, and actions. Returns where the completed word begins. */
 static size_t offer_commands(struct completions *o, const struct ui *ui, const char *text,

@@ -1,5 +1,6 @@
 /* scroll - scrolling of the content on narrow screens: see struct layout. */
 #include "ui/ui_p.h"
+#include "ui/view/view_p.h"
 
 int scroll_content_row(const struct ui *ui, int y)
 {

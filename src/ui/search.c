@@ -9,6 +9,8 @@
 
 #include <stdlib.h>
 
+#include "ui/view/view_p.h"
+
 #define FIRST_SLICE 20000u /* names that are compared before the next frame */
 
 static uint64_t count_names(const struct ui *ui, const struct name_search *s)

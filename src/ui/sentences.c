@@ -4,7 +4,10 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
+#include "ui/view/hand_view_p.h"
 #include "words/phrases.h"
+#include "words/state_words.h"
 #include "words/vocabulary.h"
 
 #define MOST_NAMED_CAUSES 3

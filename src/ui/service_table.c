@@ -5,7 +5,12 @@
 #include "ui/ui_p.h"
 
 #include "base/sort.h"
+#include "base/text.h"
+#include "model/names.h"
+#include "model/shown_services.h"
 #include "ui/view/condition_cells_p.h"
+#include "ui/view/view_p.h"
+#include "words/forecast_words.h"
 
 struct row {
 	uint32_t service;

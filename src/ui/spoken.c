@@ -5,9 +5,13 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
 #include "ui/ui_p.h"
+#include "ui/view/hand_view_p.h"
+#include "ui/view/view_p.h"
 #include "words/forecast_words.h"
 #include "words/name_words.h"
+#include "words/state_words.h"
 
 enum { SPOKEN_W = 200 }; /* width of a view that is read row by row */
 

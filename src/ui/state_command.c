@@ -1,9 +1,10 @@
 /* state_command - the command lines that reproduce the current state, and that check the file. */
-#include "ui/ui_p.h"
 
 #include <string.h>
 
+#include "model/scenario.h"
 #include "report/explorations.h"
+#include "ui/view/view_p.h"
 #include "words/load_words.h"
 
 static void add_steps(struct strbuf *sb, const struct ui *ui)

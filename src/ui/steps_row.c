@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "base/prose.h"
+#include "base/text.h"
+#include "ui/view/hand_view_p.h"
+#include "ui/view/view_p.h"
 
 /* ---- the message ---- */
 

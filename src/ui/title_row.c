@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "base/text.h"
+#include "ui/core/core_p.h"
+
 /* ---- title and tabs ---- */
 
 /* Returns the cells of a tab and the blanks beside it. `brief`: only the open one is shown. */

@@ -4,6 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "ui/core/ui_actions_p.h"
+#include "ui/view/hand_view_p.h"
+#include "ui/view/view_p.h"
+
 static const struct view no_view = {.size = sizeof(struct list)};
 
 /* A new view needs a file, a row here, and an id in views_p.h. */

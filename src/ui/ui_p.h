@@ -3,8 +3,6 @@
 #define UI_UI_P_H
 
 #include "ui/core/commands_p.h"
-#include "ui/core/ui_actions_p.h"
-#include "ui/view/view_p.h"
 
 /* ---- scrolling on narrow screens: see struct layout ---- */
 

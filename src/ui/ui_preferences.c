@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/did_you_mean.h"
+#include "base/text.h"
 
 const char *const theme_choices[] = {"auto", "dark", "light", "high-contrast", "mono", NULL};
 

@@ -4,7 +4,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/sort.h"
 #include "base/table.h"
 #include "words/phrases.h"
 

@@ -11,6 +11,7 @@
 #include "words/doubt_words.h"
 #include "words/harm_words.h"
 #include "words/shard_counts_p.h"
+#include "words/vocabulary.h"
 
 #define CELLS_IN_LINE 34 /* for the domains of a batch */
 #define CELLS_IN_TABLE 200

@@ -1,9 +1,6 @@
 /* broken - counts the shards in an outage: "writes and reads stop for 3 shards". */
 #include "words/broken.h"
 
-#include "base/text.h"
-#include "base/mem.h"
-#include "model/assumed_setting.h"
 #include "words/phrases.h"
 
 void sb_add_broken(struct strbuf *sb, unsigned targets, uint64_t shards)

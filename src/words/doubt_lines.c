@@ -1,6 +1,7 @@
 /* doubt_lines - says what is unknown or assumed, and how to find out */
 #include "words/doubt_lines.h"
 
+#include "analysis/readings.h"
 #include "base/text.h"
 #include "model/assumed_setting.h"
 #include "words/doubt_words.h"

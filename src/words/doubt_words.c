@@ -3,11 +3,12 @@
 
 #include <string.h>
 
-#include "base/prose.h"
-#include "base/text.h"
+#include "analysis/readings.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "model/assumed_setting.h"
-#include "model/names.h"
+#include "model/service.h"
+#include "model/shard.h"
 #include "words/phrases.h"
 
 /* ---- settings ---- */

@@ -2,6 +2,7 @@
 #include "words/vocabulary.h"
 
 #include "base/mem.h"
+#include "model/service.h"
 #include "words/phrases.h"
 
 struct predicate { const char *one, *many, *would; };

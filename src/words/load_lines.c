@@ -3,7 +3,6 @@
 
 #include <math.h>
 
-#include "base/sort.h"
 #include "words/load_words.h"
 
 enum { MOST_DESTINATIONS = 3 };

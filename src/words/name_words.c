@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "base/amount.h"
 #include "base/ascii.h"
 #include "base/text.h"
 #include "model/level_names.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 #define PLACES_SHOWN 8
 

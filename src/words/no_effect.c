@@ -1,10 +1,10 @@
 /* no_effect - explains why an action has changed nothing. */
 #include "words/no_effect.h"
 
-#include "base/text.h"
 #include "base/mem.h"
-#include "model/assumed_setting.h"
-#include "model/names.h"
+#include "model/service.h"
+#include "model/shard.h"
+#include "model/topology.h"
 #include "words/phrases.h"
 
 #define MOST_REPLACED 4u /* members that one step removes */

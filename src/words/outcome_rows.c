@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "base/sort.h"
 #include "words/phrases.h"
 #include "words/situation_words.h"
 #include "words/unit_words.h"
+#include "words/vocabulary.h"
 
 enum {
 	MOST_ROWS = 16,

@@ -9,6 +9,8 @@
 #include "base/amount.h"
 #include "base/prose.h"
 #include "base/text.h"
+#include "model/service.h"
+#include "model/shard.h"
 #include "words/name_words.h"
 #include "words/rough_time.h"
 

@@ -5,9 +5,11 @@
 
 #include "base/prose.h"
 #include "words/name_words.h"
+#include "words/outcome_answer.h"
 #include "words/phrases.h"
 #include "words/state_words.h"
 #include "words/unit_words.h"
+#include "words/vocabulary.h"
 
 /* ---- what a placement is ---- */
 

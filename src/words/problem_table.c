@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "words/outcome_answer.h"
 #include "words/situation_words.h"
+#include "words/vocabulary.h"
 
 enum {
 	MOST_PROBLEMS = 200, /* each costs an evaluation */

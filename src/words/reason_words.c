@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "model/service.h"
 #include "words/phrases.h"
 #include "words/unit_words.h"
 #include "words/vocabulary.h"

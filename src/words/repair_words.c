@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "base/ascii.h"
 #include "base/bisect.h"
 #include "base/prose.h"
 #include "base/sort.h"

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "engine/harm.h"
 #include "engine/state.h"
+#include "model/service.h"
 
 #define SECOND ((duration)1000 * 1000)
 #define MINUTE (60 * SECOND)

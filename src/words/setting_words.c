@@ -4,9 +4,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "model/names.h"
-#include "model/quorums.h"
-#include "words/phrases.h"
+#include "model/service.h"
 
 void sb_add_setting_name(struct strbuf *sb, const struct service *sv, enum quorum_field field)
 {

@@ -2,8 +2,6 @@
 #include "words/slower_words.h"
 
 #include "base/mem.h"
-#include "base/sort.h"
-#include "base/text.h"
 #include "engine/evaluate.h"
 #include "words/name_words.h"
 #include "words/phrases.h"

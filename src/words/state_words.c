@@ -2,6 +2,7 @@
 #include "words/state_words.h"
 
 #include "base/mem.h"
+#include "model/topology.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
 

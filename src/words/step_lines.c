@@ -2,7 +2,6 @@
 #include "words/step_lines.h"
 
 #include "words/no_effect.h"
-#include "words/outcome_answer.h"
 
 enum { MOST_PLACES = 3 };
 

@@ -5,12 +5,7 @@
 #include <string.h>
 
 #include "analysis/latency.h"
-#include "base/prose.h"
-#include "model/level_names.h"
-#include "model/quorums.h"
-#include "words/name_words.h"
 #include "words/phrases.h"
-#include "words/setting_words.h"
 #include "words/shard_counts_p.h"
 
 static const struct service *service_of(const struct model *m, const struct infeasibility *d)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "model/service.h"
 #include "words/phrases.h"
 #include "words/rough_time.h"
 

@@ -1,6 +1,7 @@
 /* why_words - explains the outcome of a shard in a single sentence. */
 #include "words/why_words.h"
 
+#include "model/service.h"
 #include "words/phrases.h"
 #include "words/reason_words.h"
 #include "words/rough_time.h"

@@ -1,7 +1,6 @@
 /* worst_answer - the failures that break or slow down the most */
 #include "words/worst_answer.h"
 
-#include "base/sort.h"
 #include "base/text.h"
 #include "model/implied.h"
 #include "words/doubt_lines.h"

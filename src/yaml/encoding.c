@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "base/text_encoding.h"
 #include "yaml/blanks.h"
-#include "yaml/codes.h"
 #include "yaml/errors.h"
 #include "yaml/source.h"
 

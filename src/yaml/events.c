@@ -5,7 +5,6 @@
 
 #include "base/mem.h"
 #include "base/messages.h"
-#include "yaml/codes.h"
 #include "yaml/errors.h"
 #include "yaml/mistakes.h"
 #include "yaml/reader.h"

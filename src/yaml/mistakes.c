@@ -16,7 +16,6 @@
 #include "base/messages.h"
 #include "base/text.h"
 #include "yaml/blanks.h"
-#include "yaml/codes.h"
 #include "yaml/errors.h"
 #include "yaml/reader.h"
 #include "yaml/source.h"

@@ -7,7 +7,6 @@
 #include "base/intern.h"
 #include "base/mem.h"
 #include "base/messages.h"
-#include "yaml/codes.h"
 #include "yaml/encoding.h"
 #include "yaml/errors.h"
 #include "yaml/mistakes.h"

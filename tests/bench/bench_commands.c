@@ -19,6 +19,7 @@
 #include "base/strbuf.h"
 #include "loader/loader.h"
 #include "measure.h"
+#include "model/model.h"
 
 enum { MAX_RUNS = 25 };
 

@@ -6,8 +6,9 @@
 
 #include "base/mem.h"
 #include "exports/exports.h"
-#include "loader/loader.h"
 #include "imports/write_placement.h"
+#include "loader/loader.h"
+#include "model/model.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -15,6 +15,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "store/db_p.h"
 #include "store/journal_p.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

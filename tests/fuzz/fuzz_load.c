@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "loader/loader.h"
-#include "model/names.h"
+#include "model/model.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,7 +10,9 @@
 #include "base/strbuf.h"
 #include "engine/repair.h"
 #include "model/actions.h"
-#include "model/model.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 /* Counts how often rare results occurred. A result that never occurs is never compared. */
 struct duel_met {

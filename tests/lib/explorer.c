@@ -10,6 +10,7 @@
 #include "analysis/latency.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
+#include "model/names.h"
 #include "ui/core/core_p.h"
 
 static struct fixture open_as(struct model *m, struct ui_options options)

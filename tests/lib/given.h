@@ -10,7 +10,9 @@
 #include "base/mem.h"
 #include "engine/outcome.h"
 #include "model/actions.h"
-#include "model/model.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 struct model *given_model(const char *yaml);                     /* free with model_free */
 struct model *model_or_null(const char *yaml);                     /* the same, but returns NULL on errors */

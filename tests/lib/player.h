@@ -13,7 +13,9 @@
 
 #include "engine/outcome.h"
 #include "engine/repair.h"
-#include "model/model.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 struct player {
 	const char *name;

@@ -8,9 +8,9 @@
 #include <cmocka.h>
 
 #include "lib/given.h"
-#include "loader/loader.h"
 #include "model/names.h"
 #include "rules/rule_list.h"
+#include "yaml/source.h"
 
 /* ---- files ---- */
 

@@ -9,7 +9,9 @@
 #define TESTS_STORIES_H
 
 #include "engine/state.h"
-#include "model/model.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 #define COUNT(array) (sizeof(array) / sizeof(*(array)))
 #define MAX_CHAPTERS 8

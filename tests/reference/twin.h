@@ -20,7 +20,9 @@
 
 #include "engine/outcome.h"
 #include "engine/repair.h"
-#include "model/model.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 #define TWIN_MAX_REPLICAS 20u
 

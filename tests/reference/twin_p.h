@@ -5,12 +5,14 @@
 #ifndef TESTS_TWIN_P_H
 #define TESTS_TWIN_P_H
 
-#include "engine/trouble.h"
 #include "base/mem.h"
 #include "engine/outcome.h"
 #include "engine/repair.h"
+#include "engine/trouble.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/topology.h"
 #include "reference/twin.h"
-#include "model/model.h"
 
 #define STRUCK ROLES /* role of a removed witness or arbiter */
 #define NOBODY UINT32_MAX

@@ -10,13 +10,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
 #include "cli/long_task_p.h"
-#include "cli/command_input_p.h"
 #include "lib/harness.h"
 
 #define PATIENCE 60000 /* in milliseconds; all commands need at least a second */

@@ -1,6 +1,8 @@
 /* comebacks - tries what can come back, to find what ends the problems of each service */
 #include "adviser/recovery/recovery_p.h"
 
+#include "adviser/recovery.h"
+#include "model/service.h"
 #include "words/recovery_words.h"
 
 #define FAILING_TROUBLES \

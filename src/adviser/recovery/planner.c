@@ -5,7 +5,9 @@
  * or were given up. If a shard stays down despite a remedy, the planner starts again without that
  * one, so that no plan sacrifices data for nothing.
  */
+#include "adviser/recovery.h"
 #include "adviser/recovery/recovery_p.h"
+#include "model/service.h"
 
 enum {
 	FEWEST_STAGES = 32,      /* that are allowed */

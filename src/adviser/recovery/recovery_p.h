@@ -2,7 +2,7 @@
 #ifndef ADVISER_RECOVERY_P_H
 #define ADVISER_RECOVERY_P_H
 
-#include "adviser/recovery.h"
+#include "analysis/recovery_plan.h"
 
 typedef VEC(struct action) action_list;
 typedef unsigned remedy_set; /* 1 << enum remedy */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/table.h"
+#include "model/model.h"
 
 void list_open_doubts(const struct model *m, doubt_list *ret)
 {

@@ -13,9 +13,9 @@
 #include "base/bisect.h"
 #include "model/level_names.h"
 #include "model/machines.h"
-#include "model/members.h"
 #include "model/missing_services.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 typedef VEC(domain_id) member_places;
 

@@ -7,6 +7,9 @@
 #include <string.h>
 
 #include "analysis/doubts.h"
+#include "analysis/readings.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 struct doubt_search {
 	const struct state *s;

@@ -7,6 +7,7 @@
 #include "analysis/doubts/doubted_model_p.h"
 #include "model/members.h"
 #include "model/names.h"
+#include "model/scenario.h"
 
 static uint32_t count_replicas_in(const struct model *m, uint32_t shard, domain_id domain)
 {

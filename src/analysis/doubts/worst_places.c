@@ -2,6 +2,10 @@
 #include "analysis/doubts/doubted_model_p.h"
 
 #include "model/level_names.h"
+#include "model/roles.h"
+#include "model/service.h"
+#include "model/shard.h"
+#include "model/topology.h"
 
 enum { SAFE, DOWN_ALREADY, TAKEN };
 

@@ -6,6 +6,7 @@
  * replicas, so it is evaluated once for all shards with the same transition. Otherwise, the failure
  * is applied to a state.
  */
+#include "analysis/analysis_p.h"
 #include "analysis/load/load_p.h"
 #include "base/bisect.h"
 #include "engine/stand_ins.h"

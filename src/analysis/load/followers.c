@@ -10,6 +10,7 @@
 
 #include "analysis/load/load_p.h"
 #include "base/bisect.h"
+#include "base/csr.h"
 
 /* Loads are counted in billionths of what a machine may carry after a failure. */
 #define FULL 1000000000LL

@@ -1,4 +1,5 @@
 /* leader_moves - finds where the leaders of failed domains move */
+#include "analysis/analysis_p.h"
 #include "analysis/load/load_p.h"
 
 void leader_moves_release(struct leader_moves *moves)

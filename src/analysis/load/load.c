@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/load/load_p.h"
+#include "base/amount.h"
 #include "base/bisect.h"
 
 /*

@@ -9,7 +9,6 @@
 #ifndef ANALYSIS_LOAD_P_H
 #define ANALYSIS_LOAD_P_H
 
-#include "analysis/analysis_p.h"
 #include "analysis/load.h"
 
 /* Who serves the clients of a shard after a transition: indices of replicas in listed order. */

@@ -8,7 +8,9 @@
 #include <string.h>
 
 #include "analysis/doubts.h"
+#include "analysis/drain_harm_p.h"
 #include "analysis/maintenance_p.h"
+#include "analysis/readings.h"
 #include "engine/stand_ins.h"
 
 #define KEPT_ALONE 8u /* each has states, and can have a copy of the model */

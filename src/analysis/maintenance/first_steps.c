@@ -2,7 +2,6 @@
 #include "analysis/maintenance.h"
 #include "analysis/maintenance_p.h"
 #include "analysis/readings.h"
-#include "analysis/suggest.h"
 #include "base/mem.h"
 #include "engine/quorum_count.h"
 

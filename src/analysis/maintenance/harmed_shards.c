@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
+#include "analysis/drain_harm_p.h"
 #include "analysis/maintenance.h"
 #include "analysis/maintenance_p.h"
 #include "analysis/needs.h"

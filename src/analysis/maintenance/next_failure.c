@@ -1,9 +1,7 @@
 /* next_failure - finds the worst next failure */
 #include "analysis/analysis_p.h"
-#include "analysis/maintenance.h"
 #include "analysis/maintenance_p.h"
 #include "analysis/worst.h"
-#include "base/mem.h"
 #include "model/names.h"
 
 void keep_worse_failure(const struct state *s, domain_id d, struct next_failure *ret)

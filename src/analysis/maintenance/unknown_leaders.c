@@ -5,7 +5,6 @@
  * set. Other harm to a leader makes the answer unknown for each member.
  */
 #include "analysis/maintenance_p.h"
-#include "analysis/readings.h"
 
 /* Returns an action of the step that stops a member which could lead, or NULL. */
 static const struct action *find_stop_of_member(const struct maintenance *x,

@@ -1,5 +1,6 @@
 /* failure_reasons - why the failures of a finding stop a shard or lose its data */
 #include "analysis/reasons/reasons_p.h"
+#include "model/topology.h"
 
 static bool has_failed(const struct shard_why *why, struct failed_places failed, uint32_t replica)
 {

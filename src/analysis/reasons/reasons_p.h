@@ -3,6 +3,7 @@
 #define ANALYSIS_REASONS_REASONS_P_H
 
 #include "analysis/reasons.h"
+#include "model/service.h"
 
 static inline const struct semantics *semantics_of(const struct shard_why *why)
 {

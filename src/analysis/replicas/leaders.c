@@ -1,5 +1,6 @@
 /* leaders - who leads a shard for certain */
 #include "analysis/leaders.h"
+#include "analysis/situation.h"
 
 struct leaders leaders_of(const struct state *s, const struct shard_why *why)
 {

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "analysis/latency.h"
-#include "base/sort.h"
 #include "engine/harm.h"
 #include "engine/partition_sides.h"
 

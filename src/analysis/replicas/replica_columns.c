@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "model/topology.h"
+
 static bool is_column(const struct model *m, domain_id d, uint8_t level)
 {
 	return m->domains[d].level >= level || !has_children(m, d);

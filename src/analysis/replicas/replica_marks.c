@@ -1,8 +1,10 @@
 /* replica_marks - what the cells of a replica table show: marks for replicas, or their numbers. */
 #include "analysis/replica_table.h"
 
-#include "base/sort.h"
+#include "base/table.h"
 #include "engine/evaluate.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 static int compare_marks(const void *a, const void *b)
 {

@@ -6,7 +6,10 @@
 
 #include <string.h>
 
-#include "engine/evaluate.h"
+#include "base/table.h"
+#include "model/roles.h"
+#include "model/service.h"
+#include "model/shard.h"
 
 /* Rows of all services, and of one, before further shards get mixed rows. */
 enum { MOST_ROWS = 50000, MOST_ROWS_OF_SERVICE = 1000, FEWEST_ROWS_OF_SERVICE = 24 };

@@ -3,6 +3,8 @@
 
 #include "base/table.h"
 #include "engine/evaluate.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 /* ---- the parts inside of replicas, such as the zones of a region ---- */
 

@@ -4,6 +4,7 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/traffic/traffic_p.h"
+#include "base/amount.h"
 #include "model/level_names.h"
 
 #define GBPS 125e6

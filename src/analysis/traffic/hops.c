@@ -4,6 +4,7 @@
 
 #include "analysis/traffic.h"
 #include "analysis/traffic/traffic_p.h"
+#include "base/amount.h"
 
 uint16_t find_sending_replica(struct engine *e, transition_id s)
 {

@@ -1,8 +1,7 @@
 /* worst_pauses - confirms the longest pauses that a search has met */
+#include "analysis/analysis_p.h"
 #include "analysis/forecast.h"
 #include "analysis/worst.h"
-#include "analysis/worst/worst_p.h"
-#include "base/sort.h"
 #include "engine/harm.h"
 
 #define MAX_REFUTED 100u /* pauses that turn out to be outages; each takes a forecast */

@@ -7,11 +7,11 @@
 #include "base/messages.h"
 #include "base/path.h"
 #include "base/sha256.h"
+#include "base/text.h"
 #include "cli/check/baseline_file_p.h"
 #include "cli/check/placement_findings_p.h"
 #include "cli/error_messages_p.h"
 #include "cli/pipes_p.h"
-#include "pods/labels.h"
 
 struct open_baseline {
 	const char *name;   /* its path, for messages too */

@@ -2,8 +2,8 @@
 #include "cli/check/baseline_file_p.h"
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "cli/output_file_p.h"
-#include "pods/labels.h"
 #include "yaml/quoting.h"
 
 /* In the order in which they are written, and by which entries are sorted. */

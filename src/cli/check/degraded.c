@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "base/table.h"
 #include "report/export_status.h"
 
 #define BROKEN_NOW "FL203"

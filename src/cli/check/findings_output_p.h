@@ -3,6 +3,7 @@
 #define CLI_CHECK_FINDINGS_OUTPUT_P_H
 
 #include "cli/command_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
 #include "cli/output_file_p.h"
 #include "report/check.h"

@@ -3,6 +3,7 @@
  *
  * Later entries of substituteFrom override earlier ones, and `substitute` overrides them all.
  */
+#include "base/text.h"
 #include "cli/check/manifest_check_p.h"
 #include "pods/labels.h"
 

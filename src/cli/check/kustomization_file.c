@@ -9,6 +9,7 @@
 
 #include "base/ascii.h"
 #include "base/path.h"
+#include "base/text.h"
 #include "cli/check/kustomizations_p.h"
 #include "loader/settings.h"
 #include "pods/pod_system.h"

@@ -7,6 +7,7 @@
 
 #include "base/path.h"
 #include "base/repository.h"
+#include "base/text.h"
 #include "pods/labels.h"
 
 #define NONE (UINT32_MAX - 1)

@@ -11,15 +11,16 @@
 #include "cli/check/repository_settings_p.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/git/file_version_p.h"
 #include "cli/git/git_p.h"
 #include "cli/git/removed_files_p.h"
 #include "cli/manifest_nodes_p.h"
-#include "cli/options_p.h"
 #include "cli/read_files_p.h"
 #include "cli/shell_p.h"
 #include "imports/from_manifests.h"
 #include "model/doubts.h"
+#include "model/model.h"
 
 /*
  * Manifests with the same nodes, and as their context those that may belong to the same cluster.

@@ -6,7 +6,6 @@
 #include "cli/check/repository_settings_p.h"
 #include "cli/command_p.h"
 #include "cli/manifest_nodes_p.h"
-#include "report/diagnostics.h"
 #include "report/workloads_report.h"
 
 /*

@@ -2,13 +2,13 @@
 #include "cli/check/manifest_inputs_p.h"
 
 #include "base/path.h"
+#include "base/text.h"
 #include "cli/check/baseline_p.h"
 #include "cli/check/placement_findings_p.h"
 #include "cli/check/unchecked_files_p.h"
 #include "cli/environment_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/git/git_p.h"
-#include "pods/labels.h"
 #include "yaml/ignore_comments.h"
 
 /* ---- which files are manifests ---- */

@@ -7,7 +7,6 @@
 #include "cli/check/manifest_check_p.h"
 #include "cli/check/placement_findings_p.h"
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "cli/error_messages_p.h"
 #include "cli/git/file_version_p.h"
 #include "cli/git/git_p.h"

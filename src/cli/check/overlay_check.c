@@ -9,7 +9,7 @@
 #include "cli/check/overlay_build_p.h"
 #include "cli/check/suppressed_findings_p.h"
 #include "cli/error_messages_p.h"
-#include "pods/labels.h"
+#include "cli/exit_status_p.h"
 
 /* ---- which overlays there are ---- */
 

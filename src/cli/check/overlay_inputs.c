@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "base/path.h"
+#include "base/text.h"
 #include "loader/settings.h"
-#include "pods/labels.h"
 
 #define MAX_BYTES ((size_t)64 << 20)
 #define MOST_OVERRIDES 100000u /* aliases can multiply them */

@@ -8,7 +8,6 @@
 #include "cli/check/record_p.h"
 #include "cli/check/repository_settings_p.h"
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "imports/imported.h"
 #include "loader/rewrite.h"
 #include "query/query.h"

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
+#include "analysis/survive.h"
 #include "base/repository.h"
 #include "base/timestamp.h"
 #include "cli/check/check_run_p.h"
 #include "cli/check/findings_output_p.h"
-#include "cli/command_p.h"
 #include "cli/error_messages_p.h"
 #include "store/saved_file.h"
 #include "words/phrases.h"

@@ -10,7 +10,6 @@
 #include "base/prose.h"
 #include "base/repository.h"
 #include "base/text.h"
-#include "cli/command_p.h"
 #include "report/check.h"
 
 #define CODE_WORD "FL043"

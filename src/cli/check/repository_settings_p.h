@@ -3,7 +3,6 @@
 #define CLI_CHECK_REPOSITORY_SETTINGS_P_H
 
 #include "base/table.h"
-#include "loader/loader.h"
 #include "loader/settings.h"
 #include "manifests/manifests.h"
 #include "rules/policy.h"

@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "base/path.h"
+#include "base/text.h"
 #include "cli/check/repository_settings_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_options_p.h"
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/inputs_p.h"
 #include "cli/options_p.h"
 #include "cli/progress_p.h"

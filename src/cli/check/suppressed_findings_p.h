@@ -6,7 +6,6 @@
 #define CLI_CHECK_SUPPRESSED_FINDINGS_P_H
 
 #include "base/diag.h"
-#include "loader/loader.h"
 #include "ui/ui.h"
 
 /*

@@ -10,6 +10,7 @@
 
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 
 static const char bash_script[] =
 	"# bash completion for faultline, written by 'faultline completion bash'\n"

@@ -6,6 +6,7 @@
 
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/text_output_p.h"
 #include "engine/state.h"
 

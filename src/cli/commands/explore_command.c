@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/path.h"
+#include "base/text.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
@@ -25,7 +26,6 @@
 #include "cli/explorer/reload_p.h"
 #include "cli/explorer/session_recorder_p.h"
 #include "cli/file_arguments_p.h"
-#include "cli/live/connection_p.h"
 #include "cli/live/secrets_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/open_journal_p.h"

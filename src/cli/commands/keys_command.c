@@ -6,6 +6,7 @@
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
 #include "cli/text_output_p.h"
 #include "cli/user_preferences_p.h"

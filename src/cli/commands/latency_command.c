@@ -7,6 +7,7 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
 #include "report/latency_report.h"

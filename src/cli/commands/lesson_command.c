@@ -7,10 +7,12 @@
 #include "cli/commands/explore_command_p.h"
 #include "cli/course/exercises_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/explorer/lessons_p.h"
 #include "cli/options_p.h"
 #include "cli/text_output_p.h"
 #include "loader/builtin_systems.h"
+#include "report/format.h"
 #include "report/lesson.h"
 
 static const struct option_row lesson_options[] = {

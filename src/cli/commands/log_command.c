@@ -15,10 +15,12 @@
 #include "cli/output_file_p.h"
 #include "cli/pipes_p.h"
 #include "cli/text_output_p.h"
-#include "exports/inventory.h"
 #include "loader/load_quietly.h"
+#include "loader/loader.h"
+#include "model/model.h"
 #include "report/explorations.h"
 #include "store/saved_file.h"
+#include "yaml/quoting.h"
 
 static const struct option_row log_options[] = {
 	FORMAT_ROW,

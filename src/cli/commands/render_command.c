@@ -6,6 +6,7 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/explorer/edit_effects_p.h"
 #include "cli/explorer/explorer_model_p.h"
 #include "cli/manifest_nodes_p.h"

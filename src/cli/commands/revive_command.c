@@ -4,6 +4,7 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
 #include "report/revive_report.h"
 

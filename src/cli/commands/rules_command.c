@@ -3,6 +3,7 @@
 
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
 #include "report/rules_report.h"
 

@@ -7,6 +7,7 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/long_task_p.h"
 #include "cli/options_p.h"

@@ -7,6 +7,7 @@
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "loader/builtin_systems.h"
 
 static int unknown_system(const char *name)

@@ -3,6 +3,7 @@
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
 #include "report/traffic_report.h"

@@ -5,6 +5,7 @@
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/options_p.h"
 #include "engine/harm.h"

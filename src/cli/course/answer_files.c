@@ -5,10 +5,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/sort.h"
-#include "cli/course/exercises_p.h"
+#include "cli/course/answer_files_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/pipes_p.h"
+#include "cli/shell_p.h"
 
 /* ---- files ---- */
 

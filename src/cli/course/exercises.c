@@ -4,10 +4,13 @@
 #include <unistd.h>
 
 #include "base/path.h"
-#include "cli/environment_p.h"
-#include "cli/explorer/answer_checker_p.h"
+#include "base/text.h"
+#include "cli/course/answer_files_p.h"
 #include "cli/course/exercises_p.h"
+#include "cli/environment_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
+#include "cli/explorer/answer_checker_p.h"
 #include "cli/explorer/lessons_p.h"
 #include "cli/output_file_p.h"
 #include "cli/text_output_p.h"

@@ -3,8 +3,6 @@
 #define CLI_COURSE_EXERCISES_P_H
 
 #include "cli/command_input_p.h"
-#include "cli/course/answer_files_p.h"
-#include "course/grade.h"
 
 /*
  * Prints the task of the exercise in `s`, writes its starting file, or grades answers. The first

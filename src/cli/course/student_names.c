@@ -4,7 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/path.h"
-#include "cli/course/exercises_p.h"
+#include "cli/course/answer_files_p.h"
 
 enum { SHORTEST_ID = 4 }; /* digits; a shorter number is rather part of a name */
 

@@ -8,6 +8,7 @@
 #include "cli/check/suppressed_findings_p.h"
 #include "cli/explorer/lessons_p.h"
 #include "course/grade.h"
+#include "loader/builtin_systems.h"
 #include "loader/loader.h"
 #include "model/names.h"
 #include "store/saved_file.h"

@@ -12,7 +12,6 @@
 #include "cli/explorer/session_recorder_p.h"
 #include "cli/pipes_p.h"
 #include "cli/read_files_p.h"
-#include "loader/builtin_systems.h"
 #include "report/export_status.h"
 
 /* ---- what was down at the time of the export ---- */

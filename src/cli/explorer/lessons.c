@@ -7,7 +7,9 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/read_files_p.h"
+#include "loader/builtin_systems.h"
 
 static const struct embedded *find_builtin(const struct embedded *all, const char *word)
 {

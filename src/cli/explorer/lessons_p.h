@@ -4,7 +4,6 @@
 
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "loader/builtin_systems.h"
 
 /* Finds a built-in lesson by "1", "one-rack" or "1-one-rack", or returns NULL. */
 const struct embedded *find_lesson(const char *word);

@@ -12,7 +12,6 @@
 #include "cli/explorer/session_recorder_p.h"
 #include "cli/options_p.h"
 #include "cli/read_files_p.h"
-#include "loader/builtin_systems.h"
 #include "store/saved_file.h"
 #include "ui/lesson_score.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/platform.h"
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/explorer/apply_edits_p.h"
 #include "cli/explorer/explorer_model_p.h"
 #include "cli/explorer/save_edits_p.h"

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "base/timestamp.h"
+#include "model/model.h"
 #include "store/saved_file.h"
 
 #define LISTED 1000 /* sessions in the explorer's list */

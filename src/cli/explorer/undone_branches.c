@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/explorer/session_recorder_p.h"
+#include "model/model.h"
 
 /*
  * Restores the undone steps of a saved session as branches of the timeline.

@@ -13,6 +13,7 @@
 #include "cli/inputs_p.h"
 #include "cli/pipes_p.h"
 #include "loader/load_quietly.h"
+#include "loader/loader.h"
 #include "manifests/manifests.h"
 
 /* Absolute paths, with an index by their hash. */

@@ -16,7 +16,7 @@
 #include "base/process.h"
 #include "base/repository.h"
 #include "base/text.h"
-#include "loader/loader.h"
+#include "yaml/source.h"
 
 #define MAX_LINKS 40
 

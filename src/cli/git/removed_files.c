@@ -7,7 +7,6 @@
 #include "base/path.h"
 #include "base/table.h"
 #include "cli/git/git_p.h"
-#include "cli/options_p.h"
 
 /* number of deleted files to read, those with the most similar names first */
 #define MOST_READ 100

@@ -3,8 +3,8 @@
 #define CLI_GIT_REMOVED_FILES_P_H
 
 #include "cli/git/git_p.h"
-#include "cli/options_p.h"
-#include "loader/loader.h"
+#include "cli/shell_p.h"
+#include "yaml/source.h"
 
 /*
  * Adds the YAML files that a directory had at a revision, and doesn't have now. Their paths begin

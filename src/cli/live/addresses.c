@@ -5,8 +5,8 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/shell_p.h"
 
 #define SCHEME_END "://"

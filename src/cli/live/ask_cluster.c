@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "cli/command_input_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/live/host_lookups_p.h"
+#include "cli/live/import_poller_p.h"
 #include "cli/live/known_members_p.h"
 #include "cli/live/live_cluster_p.h"
 #include "cli/read_files_p.h"

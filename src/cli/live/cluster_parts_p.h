@@ -3,6 +3,7 @@
 #define CLI_LIVE_CLUSTER_PARTS_P_H
 
 #include "cli/live/polled_command_p.h"
+#include "cli/shell_p.h"
 
 /* The progress of a variant in one round. It is zeroed at first. */
 struct part_steps {

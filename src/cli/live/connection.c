@@ -5,14 +5,12 @@
 #include <string.h>
 
 #include "base/ascii.h"
-#include "base/text.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/live/addresses_p.h"
-#include "cli/live/import_poller_p.h"
 #include "cli/live/secrets_p.h"
 #include "cli/live/via_p.h"
-#include "cli/options_p.h"
 #include "cli/shell_p.h"
 #include "cli/text_output_p.h"
 #include "exports/exports.h"

@@ -5,8 +5,9 @@
 #ifndef CLI_CONNECTION_P_H
 #define CLI_CONNECTION_P_H
 
+#include "cli/command_p.h"
 #include "cli/live/filled_command_p.h"
-#include "cli/live/import_poller_p.h"
+#include "cli/live/polled_command_p.h"
 
 struct connection {
 	struct filling given;

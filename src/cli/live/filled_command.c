@@ -6,7 +6,6 @@
 
 #include "base/ascii.h"
 #include "base/path.h"
-#include "base/text.h"
 #include "cli/live/secrets_p.h"
 #include "cli/shell_p.h"
 

@@ -7,6 +7,9 @@
 
 #include <string.h>
 
+#include "cli/exit_status_p.h"
+#include "cli/live/import_poller_p.h"
+
 void list_named_servers(struct connection *c, word_list *ret)
 {
 	VEC_EACH(contact, &c->contacts) {

@@ -15,6 +15,7 @@
 #include "base/work_limit.h"
 #include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/live/command_run_p.h"
 #include "cli/live/known_members_p.h"
 #include "cli/options_p.h"

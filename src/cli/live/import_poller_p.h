@@ -4,7 +4,6 @@
 
 #include "cli/command_p.h"
 #include "cli/live/polled_command_p.h"
-#include "cli/options_p.h"
 #include "exports/inventory.h"
 
 /*

@@ -22,6 +22,7 @@
 #include <unistd.h>
 
 #include "base/path.h"
+#include "base/table.h"
 #include "cli/command_p.h"
 #include "cli/open_journal_p.h"
 #include "cli/pipes_p.h"

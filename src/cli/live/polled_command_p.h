@@ -2,7 +2,9 @@
 #ifndef CLI_LIVE_POLLED_COMMAND_P_H
 #define CLI_LIVE_POLLED_COMMAND_P_H
 
-#include "cli/options_p.h"
+#include <stdbool.h>
+
+#include "base/mem.h"
 
 /* Commands for a tool that reads one part of a cluster at a time. All print into one output. */
 struct polled_parts {

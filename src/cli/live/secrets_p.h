@@ -2,7 +2,7 @@
 #ifndef CLI_LIVE_SECRETS_P_H
 #define CLI_LIVE_SECRETS_P_H
 
-#include "cli/options_p.h"
+#include "cli/shell_p.h"
 
 /*
  * Adds the words of a command as they can be shown: with PASSWORD in place of passwords, tokens and

@@ -2,9 +2,8 @@
 #include "cli/live/via_p.h"
 
 #include "base/path.h"
-#include "base/text.h"
-#include "cli/command_p.h"
 #include "cli/error_messages_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/live/secrets_p.h"
 #include "cli/shell_p.h"
 

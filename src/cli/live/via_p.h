@@ -2,7 +2,7 @@
 #ifndef CLI_LIVE_VIA_P_H
 #define CLI_LIVE_VIA_P_H
 
-#include "cli/options_p.h"
+#include "cli/shell_p.h"
 
 /* Zeroed, it runs commands here. */
 struct via {

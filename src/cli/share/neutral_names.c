@@ -5,12 +5,14 @@
 
 #include "base/ascii.h"
 #include "base/table.h"
-#include "loader/builtin_systems.h"
 #include "model/assumed_setting.h"
 #include "model/doubts.h"
 #include "model/names.h"
 #include "model/packed_model.h"
 #include "model/procedures.h"
+#include "model/scenario.h"
+#include "model/topology.h"
+#include "systems/catalog.h"
 
 struct renaming {
 	const struct model *from;

@@ -2,7 +2,9 @@
 #ifndef CLI_SHARE_NEUTRAL_NAMES_P_H
 #define CLI_SHARE_NEUTRAL_NAMES_P_H
 
-#include "model/model.h"
+#include <stdbool.h>
+
+#include "model/ids.h"
 
 /*
  * Returns a copy with neutral names: "rack-2", "service-1" and its shard "service-1-0". They count

@@ -12,6 +12,8 @@
 #include "base/text.h"
 #include "imports/imported.h"
 #include "model/names.h"
+#include "model/scenario.h"
+#include "model/topology.h"
 
 struct new_name { char *folded; const char *now; };
 

@@ -3,7 +3,7 @@
 #define CLI_SHARE_NEUTRAL_TEXT_P_H
 
 #include "imports/imported.h"
-#include "loader/loader.h"
+#include "yaml/source.h"
 
 /*
  * Adds a text in which the names of `from` are replaced by those of `to`, its copy. Only whole

@@ -10,6 +10,7 @@
 #include "cli/check/suppressed_findings_p.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/explorer/lessons_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/share/neutral_names_p.h"

@@ -1,5 +1,6 @@
 /* destination - chooses the machine that gets a new replica */
 #include "engine/repair/repair_p.h"
+#include "model/service.h"
 
 bool reaches_all_serving(const struct state *s, const struct serving *serving, domain_id machine)
 {

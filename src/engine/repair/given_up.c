@@ -1,5 +1,6 @@
 /* given_up - the machines that a system no longer waits for */
 #include "engine/repair/repair_p.h"
+#include "model/service.h"
 
 domain_id awaited_domain(const struct repair_work *w, domain_id machine)
 {

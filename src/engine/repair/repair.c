@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "engine/repair/repair_p.h"
+#include "model/service.h"
 
 /* ---- whether the members of a shard can change ---- */
 

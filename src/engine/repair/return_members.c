@@ -1,5 +1,6 @@
 /* return_members - gives replicas back to machines that are up again after `heal` */
 #include "engine/repair/repair_p.h"
+#include "model/service.h"
 
 /* Returns whether the machine has fewer replicas of the shard than in the file. */
 static bool misses_replica(const struct state *s, uint32_t shard, const member_list *members,

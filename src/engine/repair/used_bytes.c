@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "engine/repair/repair_p.h"
+#include "model/service.h"
 
 /* Returns whether the replica stores a part of the shard. Arbiters and witnesses don't. */
 static bool stores_data(const struct semantics *sem, uint8_t role)

@@ -6,7 +6,7 @@
 #ifndef ENGINE_PROTOCOLS_P_H
 #define ENGINE_PROTOCOLS_P_H
 
-#include "engine/verdict/before_step_p.h"
+#include "engine/verdict/step_p.h"
 
 /* ---- galera_component.c: `restart: component` ---- */
 

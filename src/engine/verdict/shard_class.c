@@ -2,7 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/table.h"
 #include "engine/verdict/shard_p.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 static void find_quorum_levels(struct quorum_levels *sc, const struct service *sv)
 {

@@ -10,11 +10,12 @@
 #ifndef ENGINE_SHARD_P_H
 #define ENGINE_SHARD_P_H
 
-#include "base/table.h"
 #include "base/mem.h"
 #include "engine/outcome.h"
 #include "engine/state.h"
-#include "model/model.h"
+#include "model/ids.h"
+#include "model/roles.h"
+#include "model/semantics.h"
 
 /* ---- shard_class.c: shards without relevant differences ---- */
 

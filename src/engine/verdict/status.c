@@ -1,6 +1,7 @@
 /* status - the status of a shard, which includes trials of one more failure */
 #include <string.h>
 
+#include "base/table.h"
 #include "engine/trouble.h"
 #include "engine/verdict/replica_kinds_p.h"
 

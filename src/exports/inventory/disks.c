@@ -7,10 +7,11 @@
 #include <string.h>
 
 #include "base/amount.h"
+#include "base/ascii.h"
 #include "base/messages.h"
-#include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
+#include "yaml/quoting.h"
 
 #define MOST_BYTES 1e18 /* a placement file can't have more */
 

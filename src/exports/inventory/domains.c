@@ -17,6 +17,7 @@
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/natural_order_p.h"
+#include "model/actions.h"
 #include "model/names.h"
 
 struct domain_placing {

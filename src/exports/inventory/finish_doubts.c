@@ -2,9 +2,10 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/ascii.h"
+#include "base/messages.h"
 #include "base/path.h"
 #include "base/prose.h"
-#include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 

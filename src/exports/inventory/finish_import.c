@@ -8,6 +8,7 @@
 #include "exports/stops.h"
 #include "exports/text/natural_order_p.h"
 #include "model/names.h"
+#include "yaml/quoting.h"
 
 /* ---- outages ---- */
 

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/messages.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kind_texts_p.h"

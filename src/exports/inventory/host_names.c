@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "exports/inventory/inventory_p.h"
-#include "exports/reader_p.h"
 
 static int character_order(char c)
 {

@@ -14,6 +14,7 @@
 #include "exports/inventory.h"
 #include "exports/reader_p.h"
 #include "exports/text/natural_order_p.h"
+#include "yaml/quoting.h"
 
 #define MAX_TEXT_BYTES ((size_t)32 << 10) /* bytes; a path in a file can have many such names */
 #define MAX_KEY 1000u /* characters of a key as YAML, which permits 1,024 */

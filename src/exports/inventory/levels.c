@@ -15,6 +15,7 @@
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 #include "exports/text/natural_order_p.h"
+#include "yaml/quoting.h"
 
 static bool is_own_machine(const struct inventory *inv, size_t machine)
 {

@@ -1,6 +1,5 @@
 /* trusted_facts - what a yes of `can` assumes about members, because no output shows it */
 #include "exports/inventory/inventory_p.h"
-#include "exports/member_reports_p.h"
 
 /* What no output shows about some member that counts as healthy. */
 struct unproven {

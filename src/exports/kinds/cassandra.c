@@ -7,8 +7,6 @@
 
 #include "base/messages.h"
 #include "base/sort.h"
-#include "base/strbuf.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 #include "exports/text_table_p.h"

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "exports/inventory/inventory_p.h"
 #include "exports/kinds/ceph_p.h"
 
 struct monitor { struct slice name, rank, place, address, where; };

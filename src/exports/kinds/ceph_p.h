@@ -5,7 +5,6 @@
 #ifndef EXPORTS_KINDS_CEPH_P_H
 #define EXPORTS_KINDS_CEPH_P_H
 
-#include "exports/inventory/inventory_p.h"
 #include "exports/reader_p.h"
 
 struct ceph_pool {

@@ -8,7 +8,7 @@
 #ifndef EXPORTS_KINDS_CLUSTER_MEMBERS_P_H
 #define EXPORTS_KINDS_CLUSTER_MEMBERS_P_H
 
-#include "exports/inventory/inventory_p.h"
+#include "exports/member_reports_p.h"
 #include "exports/reader_p.h"
 
 enum {

@@ -10,7 +10,6 @@
 
 #include "base/amount.h"
 #include "base/messages.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 #include "exports/text_table_p.h"

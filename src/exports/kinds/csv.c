@@ -9,6 +9,7 @@
  */
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/did_you_mean.h"
 #include "base/messages.h"
 #include "exports/column_names_p.h"

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 

@@ -7,9 +7,9 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/messages.h"
 #include "base/strbuf.h"
-#include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds/kafka_sizes_p.h"
 #include "exports/kinds_p.h"

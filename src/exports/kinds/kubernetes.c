@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "base/text.h"
 #include "exports/inventory/inventory_p.h"
 #include "exports/kinds/kubernetes_p.h"
 #include "exports/kinds_p.h"

@@ -9,7 +9,6 @@
 #include <stdlib.h>
 
 #include "base/messages.h"
-#include "exports/inventory/inventory_p.h"
 
 #define BUDGETS_COMMAND "kubectl get poddisruptionbudgets -A"
 #define MAX_BUDGETS 10000u

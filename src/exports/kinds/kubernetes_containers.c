@@ -1,7 +1,6 @@
 /* kubernetes_containers - finds out from the containers of a pod which system it runs */
 #include <string.h>
 
-#include "base/text.h"
 #include "exports/kinds/kubernetes_p.h"
 
 const struct kube_system kube_etcd = {.members = "etcd", .explains_data = true};

@@ -3,7 +3,6 @@
  *
  * K3s and Talos run etcd outside of pods, so that only labels show it.
  */
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds/kubernetes_p.h"
 
 #define ETCD_SERVICE "etcd.kube-system"

@@ -1,8 +1,6 @@
 /* kubernetes_evictions - what a drain does to pods that are members of no service */
 #include <string.h>
 
-#include "base/sort.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds/kubernetes_p.h"
 
 typedef VEC(const struct kube_pod *) pod_list;

@@ -6,9 +6,7 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "base/sort.h"
 #include "base/text.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds/kubernetes_p.h"
 
 #define PODS_COMMAND "kubectl get pods -A -o json"

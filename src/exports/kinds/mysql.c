@@ -3,8 +3,8 @@
  * The latter also lists expelled members and asynchronous replicas.
  */
 #include "base/messages.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
+#include "exports/member_reports_p.h"
 #include "exports/reader_p.h"
 #include "exports/text_table_p.h"
 

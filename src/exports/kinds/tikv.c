@@ -5,8 +5,6 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "base/text.h"
-#include "exports/inventory/inventory_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
 

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "exports/reader_p.h"
 #include "exports/text/slice_p.h"

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
+
 bool slice_is_like(struct slice s, const char *word)
 {
 	if (s.len != strlen(word))

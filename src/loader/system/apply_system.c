@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
 #include "model/assumed_setting.h"
 

@@ -10,6 +10,7 @@
 #include "base/messages.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
+#include "model/names.h"
 
 /* The machines of a service, while its copies are determined. */
 struct listed_machines {

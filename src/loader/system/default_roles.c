@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/messages.h"
+#include "base/text.h"
 #include "loader/system/system_p.h"
 
 static void read_default_roles(const struct system_use *u, struct default_roles *ret)

@@ -5,6 +5,7 @@
  */
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
+#include "model/names.h"
 
 struct draft_members {
 	domain_list places;

@@ -5,7 +5,6 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/messages.h"
-#include "base/text.h"
 #include "loader/system/system_p.h"
 
 #define MAX_PARAMETER_DEPTH 10  /* for parameters that contain parameters */

@@ -6,6 +6,7 @@
  */
 #include "base/messages.h"
 #include "loader/system/system_p.h"
+#include "model/names.h"
 
 #define EXTERNAL "external"
 

@@ -6,6 +6,7 @@
 #include "loader/settings.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
+#include "model/quorums.h"
 
 /* Used for a system without shards. */
 static const struct role_counts usual_counts = {{[ROLE_VOTER] = 3}};

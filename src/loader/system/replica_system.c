@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "base/amount.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
 

@@ -1,6 +1,7 @@
 /* service_offers - selects what a service's product lets it change, under the names that it uses */
 #include "loader/system/system_p.h"
 
+#include "base/text.h"
 #include "model/offers.h"
 #include "model/procedures.h"
 #include "systems/catalog.h"

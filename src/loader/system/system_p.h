@@ -11,7 +11,7 @@
 
 #include "loader/loader_p.h"
 #include "model/behavior.h"
-#include "model/quorums.h"
+#include "model/formula.h"
 #include "systems/catalog.h"
 #include "systems/product.h"
 #include "systems/zone_options.h"

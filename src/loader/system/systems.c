@@ -6,8 +6,6 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/messages.h"
-#include "base/text.h"
-#include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
 
 /* ---- the section `systems` ---- */

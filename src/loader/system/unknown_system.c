@@ -6,8 +6,8 @@
 #include "base/mem.h"
 #include "base/messages.h"
 #include "base/sort.h"
-#include "loader/builtin_systems.h"
 #include "loader/system/system_p.h"
+#include "model/actions.h"
 
 /*
  * Adds the built-in systems with this keyword, and another one unless it is NULL, to the details of

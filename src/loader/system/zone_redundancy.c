@@ -4,8 +4,10 @@
  * For many products, that is an option. A region in `replicas` doesn't say whether it was bought.
  */
 #include "base/messages.h"
+#include "base/text.h"
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
+#include "model/names.h"
 
 /* ---- the setting ---- */
 

@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "base/messages.h"
 #include "manifests/operators/operators_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* An operator that was installed as documented ignores these keys. */

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "manifests/operators/operators_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 static const struct yaml_node *find_roles(const struct yaml_node *set)

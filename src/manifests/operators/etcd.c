@@ -1,6 +1,7 @@
 /* etcd - clusters of the operators for etcd */
 #include "base/mem.h"
 #include "manifests/operators/operators_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 void read_aenix_etcd(const struct resource *r)

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "manifests/operators/operators_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* Each rack has as many pods as the others, and can have a zone of its own. */

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/messages.h"
+#include "base/text.h"
 #include "manifests/operators/operators_p.h"
 #include "manifests/workloads_p.h"
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/messages.h"
 #include "manifests/operators/operators_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* Returns the value of the variable for parity in a list `env`, or NULL. */

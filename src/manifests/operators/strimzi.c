@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "manifests/operators/operators_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* Whether a cluster has a node pool; with the role, unless that is NULL. */

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "manifests/operators/operators_p.h"
+#include "manifests/selectors_p.h"
 #include "manifests/workloads_p.h"
 
 /* Parts without data can run on any number of pods. */

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
+#include "base/table.h"
 #include "base/text.h"
-#include "model/level_names.h"
 #include "words/advice_words.h"
 #include "words/harm_words.h"
 #include "words/load_words.h"

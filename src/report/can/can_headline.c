@@ -4,6 +4,7 @@
 #include "base/prose.h"
 #include "words/harm_words.h"
 #include "words/phrases.h"
+#include "words/vocabulary.h"
 
 /* ---- a yes ---- */
 

@@ -6,6 +6,7 @@
 #include "report/export_status.h"
 #include "report/report_p.h"
 #include "report/returns_report_p.h"
+#include "words/doubt_lines.h"
 #include "words/doubt_words.h"
 #include "words/harm_words.h"
 

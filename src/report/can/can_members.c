@@ -4,6 +4,7 @@
 #include "analysis/readings.h"
 #include "base/bisect.h"
 #include "report/export_status.h"
+#include "words/doubt_lines.h"
 #include "words/doubt_words.h"
 
 enum { MOST_SHOWN = 3, MOST_IN_ADVICE = 5 };

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "model/assumed_setting.h"
+#include "words/doubt_lines.h"
 #include "words/doubt_words.h"
 #include "words/harm_words.h"
 #include "words/load_words.h"

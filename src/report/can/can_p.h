@@ -4,7 +4,6 @@
 
 #include "analysis/caveats.h"
 #include "report/can_report.h"
-#include "words/doubt_lines.h"
 
 typedef VEC(const char *) name_list;
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "analysis/readings.h"
 #include "base/prose.h"
 #include "base/text.h"
 

@@ -1,6 +1,7 @@
 /* can_report - puts the answer of `faultline can` together, and prints it */
 #include "report/can/can_p.h"
 
+#include "words/doubt_lines.h"
 #include "words/doubt_words.h"
 #include "words/step_lines.h"
 

@@ -2,7 +2,6 @@
 #include "report/can/can_p.h"
 
 #include "analysis/readings.h"
-#include "base/text.h"
 
 enum { MOST_SERVICES = 5 };
 

@@ -4,15 +4,12 @@
 #ifndef REPORT_CHECK_CHECK_REPORT_P_H
 #define REPORT_CHECK_CHECK_REPORT_P_H
 
-#include "analysis/suggest.h"
 #include "base/mem.h"
 #include "base/sha256.h"
 #include "base/strbuf.h"
 #include "base/table.h"
-#include "loader/rewrite.h"
 #include "manifests/manifests.h"
 #include "report/check.h"
-#include "report/diagnostics.h"
 #include "report/json.h"
 #include "report/workloads_report.h"
 

@@ -4,7 +4,6 @@
 
 #include "base/prose.h"
 #include "report/check/check_report_p.h"
-#include "report/diagnostics.h"
 #include "report/explorations.h"
 #include "report/export_status.h"
 #include "words/doubt_lines.h"

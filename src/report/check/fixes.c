@@ -1,7 +1,6 @@
 /* fixes - advice that changes the real system, as SARIF fixes */
 #include <string.h>
 
-#include "analysis/suggest.h"
 #include "base/text.h"
 #include "loader/rewrite.h"
 #include "report/check/check_report_p.h"

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "report/check/check_report_p.h"
-#include "words/phrases.h"
 
 #define MOST_ENTRIES 8u
 #define ENTRIES_OF_FILE 3u /* that count, so that one long file doesn't fold the next */

@@ -7,9 +7,7 @@
  */
 #include <string.h>
 
-#include "analysis/suggest.h"
 #include "base/ascii.h"
-#include "loader/rewrite.h"
 #include "report/check/check_report_p.h"
 #include "rules/rule_list.h"
 

@@ -6,9 +6,8 @@
 #include <string.h>
 
 #include "base/prose.h"
-#include "pods/labels.h"
+#include "base/text.h"
 #include "report/check/check_report_p.h"
-#include "report/diagnostics.h"
 
 #define MOST_NAMED 4u
 #define MOST_LISTED 20u /* findings of a file that each get a line */

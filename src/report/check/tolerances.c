@@ -2,10 +2,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/survive.h"
 #include "base/prose.h"
 #include "base/text.h"
 #include "report/check/check_report_p.h"
-#include "report/diagnostics.h"
 #include "report/report_p.h"
 #include "report/tolerances.h"
 #include "report/wide_table_p.h"

@@ -2,7 +2,6 @@
 #include <stdio.h>
 
 #include "report/check/check_report_p.h"
-#include "report/diagnostics.h"
 #include "words/answer_columns.h"
 #include "words/phrases.h"
 

@@ -1,11 +1,12 @@
 /* diff_answer - a comparison as a headline and tables of what is worse, better and different */
 #include <string.h>
 
+#include "analysis/survive.h"
 #include "base/prose.h"
 #include "model/implied.h"
 #include "model/names.h"
 #include "report/diff/diff_answer_p.h"
-#include "report/diff/diff_p.h"
+#include "report/diff_result.h"
 #include "words/doubt_lines.h"
 
 #define TOPIC_ROWS 8u /* JSON has all of them */

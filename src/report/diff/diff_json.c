@@ -1,9 +1,8 @@
 /* diff_json - a comparison as JSON */
 #include <stdio.h>
 
-#include "report/diagnostics.h"
-#include "report/diff/diff_p.h"
 #include "report/diff_report.h"
+#include "report/diff_result.h"
 #include "report/report_p.h"
 #include "report/tolerances.h"
 #include "words/name_words.h"

@@ -2,9 +2,7 @@
 #ifndef REPORT_DIFF_DIFF_P_H
 #define REPORT_DIFF_DIFF_P_H
 
-#include "analysis/survive.h"
 #include "base/table.h"
-#include "report/diff.h"
 #include "report/diff_result.h"
 
 /* ---- pair_shards.c: services, shards and replicas ---- */

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "report/diff/diff_answer_p.h"
-#include "report/diff/diff_p.h"
 #include "report/diff_report.h"
 
 void diff_text(FILE *out, const struct diff *d, struct text_look look)

@@ -6,7 +6,6 @@
 
 #include "base/mem.h"
 #include "model/behavior.h"
-#include "model/level_names.h"
 #include "report/diff/diff_p.h"
 #include "words/name_words.h"
 

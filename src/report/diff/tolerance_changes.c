@@ -1,6 +1,7 @@
 /* tolerance_changes - compares failure tolerances, and what single failures break */
 #include <string.h>
 
+#include "analysis/survive.h"
 #include "analysis/worst.h"
 #include "base/mem.h"
 #include "report/diff/diff_p.h"

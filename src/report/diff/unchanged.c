@@ -9,8 +9,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "loader/loader.h"
-#include "model/model.h"
+#include "model/service.h"
 #include "report/diff.h"
 #include "yaml/ignore_comments.h"
 

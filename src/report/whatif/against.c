@@ -1,8 +1,11 @@
 /* against - the shards that differ between two states, and why, for `--against` */
+#include "engine/comparison.h"
+#include "report/report_p.h"
 #include "report/whatif.h"
 #include "report/whatif/whatif_p.h"
 #include "words/situation_words.h"
 #include "words/unit_words.h"
+#include "words/vocabulary.h"
 
 enum { MOST_CONTRASTS = 12 };
 

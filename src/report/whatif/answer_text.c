@@ -3,8 +3,8 @@
 #include "report/whatif.h"
 #include "report/whatif/whatif_p.h"
 #include "words/doubt_lines.h"
-#include "words/load_words.h"
 #include "words/step_lines.h"
+#include "words/vocabulary.h"
 
 /* The steps while they are played. */
 struct played_steps {

@@ -4,9 +4,8 @@
 
 #include <stdio.h>
 
-#include "engine/comparison.h"
-#include "report/report_p.h"
-#include "words/why_words.h"
+#include "analysis/load.h"
+#include "report/json.h"
 
 /*
  * Where the leaders are after each step, and how busy that makes machines. `before` is the state

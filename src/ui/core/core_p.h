@@ -9,7 +9,6 @@
 #ifndef UI_CORE_P_H
 #define UI_CORE_P_H
 
-#include "model/names.h"
 #include "ui/core/edits_p.h"
 #include "ui/core/forecasts_p.h"
 #include "ui/core/hand_p.h"

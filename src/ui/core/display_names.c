@@ -6,7 +6,8 @@
 #include <string.h>
 
 #include "base/ascii.h"
-#include "ui/core/commands_p.h"
+#include "base/text.h"
+#include "model/names.h"
 
 char *ui_clean(const char *name)
 {

@@ -1,7 +1,7 @@
 /* edits - the edits of the placement, their order among the steps, and whether they are saved. */
 #include "ui/core/core_p.h"
 
-#include "base/prose.h"
+#include "base/text.h"
 #include "words/advice_words.h"
 #include "words/phrases.h"
 

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/ascii.h"
 #include "ui/core/commands_p.h"
 
 const struct ui_command *ui_find_command(const struct ui *ui, const char *name, size_t len)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adviser/recovery.h"
 #include "words/load_words.h"
 
 static int compare_memberships(const void *a, const void *b)

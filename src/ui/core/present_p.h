@@ -2,15 +2,12 @@
 #ifndef UI_PRESENT_P_H
 #define UI_PRESENT_P_H
 
-#include "adviser/recovery.h"
-#include "analysis/load.h"
 #include "analysis/latency.h"
+#include "analysis/load.h"
+#include "analysis/recovery_plan.h"
+#include "analysis/service_condition.h"
 #include "engine/evaluate.h"
-#include "model/implied.h"
-#include "model/shown_services.h"
 #include "ui/ui.h"
-#include "words/forecast_words.h"
-#include "words/state_words.h"
 
 struct membership { domain_id member; uint32_t shared; };
 

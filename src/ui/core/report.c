@@ -8,6 +8,7 @@
 #include "words/doubt_lines.h"
 #include "words/problem_table.h"
 #include "words/step_lines.h"
+#include "words/vocabulary.h"
 
 void make_outcome_table(struct outcome_table *t, const struct ui *ui, const struct state *s,
                         struct answer_form *a)

@@ -11,6 +11,7 @@
 #include "adviser/adviser.h"
 #include "base/bisect.h"
 #include "base/prose.h"
+#include "model/names.h"
 #include "rules/level_table.h"
 #include "words/name_words.h"
 #include "words/requirement.h"

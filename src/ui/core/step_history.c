@@ -4,6 +4,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "model/scenario.h"
+
 struct history_step *step_history_step(const struct ui *ui, uint32_t at)
 {
 	return &ui->history.all.at[at];

@@ -7,7 +7,6 @@
 
 #include "analysis/service_condition.h"
 #include "ui/ui.h"
-#include "words/state_words.h"
 
 /* A separate state that moves through the history. Zeroed before its first use. */
 struct history_cursor { struct state *state; uint32_t at; };

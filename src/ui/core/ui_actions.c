@@ -2,8 +2,11 @@
 #include "ui/core/ui_actions_p.h"
 
 #include "base/prose.h"
-#include "words/phrases.h"
+#include "base/text.h"
+#include "model/names.h"
+#include "words/forecast_words.h"
 #include "words/no_effect.h"
+#include "words/phrases.h"
 #include "words/repair_words.h"
 #include "words/unit_words.h"
 #include "words/why_words.h"

@@ -2,6 +2,7 @@
 #ifndef UI_UI_ACTIONS_P_H
 #define UI_UI_ACTIONS_P_H
 
+#include "model/scenario.h"
 #include "ui/core/core_p.h"
 
 /* Takes a step and shows its result, or why its last refused action changed nothing. */

@@ -4,9 +4,9 @@
  */
 #include "ui/core/core_p.h"
 
-#include "engine/repair.h"
-
 #include "base/bisect.h"
+#include "model/names.h"
+#include "words/vocabulary.h"
 
 static enum mark mark_of_gone(uint8_t gone)
 {

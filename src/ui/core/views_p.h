@@ -2,7 +2,6 @@
 #ifndef UI_VIEWS_P_H
 #define UI_VIEWS_P_H
 
-#include "base/process.h"
 #include "base/sandboxed_child.h"
 #include "ui/ui.h"
 #include "ui/widget/widget_p.h"

@@ -5,7 +5,9 @@
 
 #include "analysis/leaders.h"
 #include "base/ascii.h"
+#include "engine/comparison.h"
 #include "ui/view/condition_cells_p.h"
+#include "ui/view/view_p.h"
 #include "words/phrases.h"
 #include "words/unit_words.h"
 #include "words/why_words.h"

@@ -2,7 +2,8 @@
 #include "ui/view/condition_cells_p.h"
 
 #include "base/ascii.h"
-#include "words/phrases.h"
+#include "base/text.h"
+#include "words/forecast_words.h"
 
 /* An outage is a badge, with a blank on each side. */
 static void put_word(struct pen *p, enum condition c, const struct strbuf *word)

@@ -3,7 +3,8 @@
 #define UI_CONDITION_CELLS_P_H
 
 #include "analysis/situation.h"
-#include "ui/view/view_p.h"
+#include "ui/core/core_p.h"
+#include "words/vocabulary.h"
 
 /* Draws " READ-ONLY  in 2 of 6 partitions, may lose 1 s", as far as it fits. */
 void put_service_condition(const struct ui *ui, struct pen *p, uint32_t service,

@@ -10,6 +10,7 @@
 #include "analysis/leaders.h"
 #include "base/ascii.h"
 #include "model/action_completion.h"
+#include "model/names.h"
 #include "words/why_words.h"
 
 /* ---- conditions ---- */

@@ -8,8 +8,9 @@
 
 #include "analysis/latency.h"
 #include "base/bisect.h"
+#include "base/text.h"
 #include "engine/harm.h"
-#include "words/name_words.h"
+#include "model/names.h"
 #include "words/phrases.h"
 #include "words/situation_words.h"
 #include "words/vocabulary.h"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "model/names.h"
 #include "words/phrases.h"
 
 static bool find_domain(const struct ui *ui, const char *name, size_t len, place_id *ret)

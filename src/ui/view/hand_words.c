@@ -5,6 +5,8 @@
 
 #include "analysis/latency.h"
 #include "base/ascii.h"
+#include "base/text.h"
+#include "model/names.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
 

@@ -7,7 +7,9 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
 #include "ui/core/commands_p.h"
+#include "words/vocabulary.h"
 
 /* Returns whether commands are links below each other. All touch screens have this layout. */
 static bool help_is_narrow(const struct ui *ui)

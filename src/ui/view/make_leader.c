@@ -1,7 +1,7 @@
 /* make_leader - the edit that lets the selected replica lead its shard. */
 #include "ui/view/hand_view_p.h"
 
-#include "words/why_words.h"
+#include "analysis/reasons.h"
 
 uint32_t first_leader(const struct ui *ui, uint32_t shard)
 {

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "model/names.h"
 
 /* ---- layout ---- */
 

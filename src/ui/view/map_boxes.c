@@ -11,6 +11,9 @@
 
 #include <string.h>
 
+#include "base/text.h"
+#include "model/names.h"
+#include "words/forecast_words.h"
 #include "words/name_words.h"
 
 enum {

@@ -8,6 +8,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/text.h"
+#include "model/names.h"
+#include "words/forecast_words.h"
 #include "words/name_words.h"
 
 const struct map_item *map_selected(const struct ui *ui)

@@ -3,6 +3,11 @@
 
 #include <stdlib.h>
 
+#include "base/text.h"
+#include "model/names.h"
+#include "words/forecast_words.h"
+#include "words/state_words.h"
+
 /* ---- shared domains ---- */
 
 #define MAX_MEMBERS 4

@@ -8,6 +8,8 @@
  * On touch screens, the cells around a node belong to it. If there are too many nodes for that, the
  * user enters a box to select one.
  */
+#include "base/text.h"
+#include "model/names.h"
 #include "ui/view/map_p.h"
 
 enum {

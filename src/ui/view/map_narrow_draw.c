@@ -3,6 +3,10 @@
 
 #include <stdio.h>
 
+#include "base/text.h"
+#include "model/names.h"
+#include "words/forecast_words.h"
+
 /* ---- labels ---- */
 
 /* Returns whether the nodes of the item have no labels of their own. */

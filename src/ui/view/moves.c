@@ -9,9 +9,7 @@
 #include "adviser/adviser.h"
 #include "analysis/fault.h"
 #include "words/advice_words.h"
-#include "words/name_words.h"
 #include "words/phrases.h"
-#include "words/requirement.h"
 #include "words/suggest_answer.h"
 #include "words/suggest_words.h"
 

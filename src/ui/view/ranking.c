@@ -3,8 +3,11 @@
 
 #include <string.h>
 
+#include "analysis/survive.h"
 #include "ui/view/condition_cells_p.h"
+#include "words/forecast_words.h"
 #include "words/name_words.h"
+#include "words/state_words.h"
 #include "words/unit_words.h"
 
 enum { PAIR = 2, MOST_PAIRS = 100, MOST_SINGLES = 200, MOST_NAMED = 8 };

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/text.h"
+
 #define MOST_LINES 10000 /* of a patch; nobody reads more here */
 
 struct saving {

@@ -8,12 +8,19 @@
 
 #include "analysis/leaders.h"
 #include "analysis/odds.h"
+#include "analysis/reasons.h"
 #include "analysis/traffic.h"
+#include "base/amount.h"
 #include "base/prose.h"
 #include "base/sort.h"
+#include "base/text.h"
+#include "model/implied.h"
+#include "model/names.h"
+#include "model/shown_services.h"
+#include "ui/view/view_p.h"
 #include "words/phrases.h"
 #include "words/situation_words.h"
-#include "words/why_words.h"
+#include "words/state_words.h"
 
 /* ---- extra columns ---- */
 

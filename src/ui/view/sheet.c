@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
+#include "model/shown_services.h"
 #include "ui/view/view_p.h"
 
 enum {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/prose.h"
+#include "base/text.h"
 #include "query/query.h"
 #include "report/sql_rows.h"
 #include "ui/view/view_p.h"

@@ -5,7 +5,10 @@
 #include "ui/view/condition_cells_p.h"
 
 #include "base/prose.h"
+#include "base/text.h"
+#include "model/shown_services.h"
 #include "ui/core/ui_actions_p.h"
+#include "ui/view/view_p.h"
 
 struct timeline {
 	struct list list;

@@ -6,9 +6,7 @@
 #define UI_VIEW_P_H
 
 #include "base/completions.h"
-#include "engine/comparison.h"
 #include "ui/core/core_p.h"
-#include "ui/view/hand_view_p.h"
 
 extern const struct view shards_view, why_view, timeline_view;
 extern const struct view help_view, ranking_view, sql_view, explorations_view, services_view,

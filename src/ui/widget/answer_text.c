@@ -1,4 +1,5 @@
 /* answer_text - an answer as lines of a screen, laid out like the one that a command prints */
+#include "base/text.h"
 #include "ui/widget/widget_p.h"
 
 enum text_style ink_of_tone(enum tone tone)

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "report/json.h"
 
 /* ---- rows with escape sequences ---- */

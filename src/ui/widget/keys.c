@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "ui/ui.h"
 
 static const struct { int32_t key; const char *shown, *typed; } names[] = {

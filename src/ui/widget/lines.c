@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
+
 void lines_clear(struct lines *ls)
 {
 	sb_clear(&ls->text);

@@ -4,6 +4,8 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "base/text.h"
+
 enum { GAP = 2, WIDEST_NAME = 18, ALIGNED = 4 /* most columns of a table */ };
 
 void pane_begin(struct pane *p, int width)

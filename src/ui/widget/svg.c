@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "base/text.h"
+
 enum { CELL_W = 9, CELL_H = 18, BASELINE = 13, FONT = 15, MARGIN = 9 }; /* pixels */
 #define BLOCK 0x2588
 #define UPPER_HALF 0x2580

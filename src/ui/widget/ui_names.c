@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
+#include "ui/theme.h"
+
 static bool is_too_long(const struct row_name *name)
 {
 	return text_cells(name->text) > name->cells;

@@ -5,10 +5,8 @@
 #ifndef UI_WIDGET_P_H
 #define UI_WIDGET_P_H
 
-#include "base/text.h"
-#include "model/model.h"
-#include "ui/screen_recording.h"
-#include "ui/theme.h"
+#include "model/ids.h"
+#include "ui/grid.h"
 #include "words/answer.h"
 
 static inline int least(int a, int b)

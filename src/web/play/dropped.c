@@ -11,6 +11,8 @@
 #include "imports/from_manifests.h"
 #include "imports/imported.h"
 #include "imports/write_placement.h"
+#include "loader/loader.h"
+#include "model/model.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
 

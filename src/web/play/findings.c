@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "engine/state.h"
 #include "report/diagnostics.h"
 #include "web/play/play_p.h"
 

@@ -5,12 +5,11 @@
 #ifndef WEB_PLAY_PLAY_P_H
 #define WEB_PLAY_PLAY_P_H
 
-#include "engine/state.h"
-#include "loader/loader.h"
+#include "base/diag.h"
 #include "model/changed_model.h"
-#include "model/members.h"
 #include "model/moves.h"
 #include "report/json.h"
+#include "yaml/source.h"
 
 /* ---- play.c ---- */
 

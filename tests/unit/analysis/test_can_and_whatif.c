@@ -14,7 +14,7 @@
 #include "analysis/maintenance.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "loader/builtin_systems.h"
+#include "systems/catalog.h"
 
 #define SEED 20261222u
 #define MOST_NODES 18u

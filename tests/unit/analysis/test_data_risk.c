@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "analysis/maintenance.h"
+#include "analysis/data_risk.h"
 #include "lib/analysed.h"
 #include "model/names.h"
 

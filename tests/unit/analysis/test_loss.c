@@ -8,7 +8,8 @@
 
 #include <cmocka.h>
 
-#include "analysis/odds/odds_p.h"
+#include "analysis/analysis_p.h"
+#include "analysis/odds.h"
 #include "lib/given.h"
 #include "lib/player.h"
 #include "lib/randoms.h"

@@ -24,6 +24,7 @@
 #include <jansson.h>
 
 #include "analysis/load.h"
+#include "base/amount.h"
 #include "lib/cases.h"
 #include "lib/given.h"
 #include "lib/trial.h"

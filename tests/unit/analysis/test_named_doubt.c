@@ -10,11 +10,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/expect.h"
 #include "analysis/doubts.h"
 #include "lib/given.h"
 #include "lib/stories.h"
-#include "loader/builtin_systems.h"
+#include "systems/catalog.h"
 #include "words/doubt_lines.h"
 
 #define FIVE "faultline: 1\nlevels: [rack, node]\n" \

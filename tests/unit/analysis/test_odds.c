@@ -15,12 +15,10 @@
 #include "analysis/analysis_p.h"
 #include "analysis/odds.h"
 #include "analysis/odds/odds_p.h"
-#include "analysis/survive.h"
 #include "lib/given.h"
 #include "lib/player.h"
 #include "lib/randoms.h"
 #include "reference/twin.h"
-#include "model/names.h"
 
 /* ---- all sets of failures ---- */
 

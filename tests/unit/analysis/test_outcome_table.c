@@ -13,6 +13,7 @@
 #include "engine/harm.h"
 #include "lib/given.h"
 #include "words/outcome_answer.h"
+#include "words/vocabulary.h"
 
 enum { CASES = 300, MACHINES = 6 };
 

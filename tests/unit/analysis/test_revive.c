@@ -13,7 +13,6 @@
 #include <string.h>
 
 #include "analysis/revive.h"
-#include "base/text.h"
 #include "engine/state.h"
 #include "lib/given.h"
 #include "lib/randoms.h"

@@ -18,7 +18,6 @@
 #include "model/names.h"
 #include "model/single_shard_model.h"
 #include "model/implied.h"
-#include "rules/rule_list.h"
 #include "words/suggest_words.h"
 
 static const struct suggest_question all = {.service = NO_SERVICE};

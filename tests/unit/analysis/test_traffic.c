@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "analysis/traffic.h"
+#include "base/amount.h"
 #include "base/mem.h"
 #include "lib/given.h"
 #include "lib/randoms.h"

@@ -10,6 +10,7 @@
 #include <utf8proc.h>
 #include <wchar.h>
 
+#include "base/ascii.h"
 #include "base/did_you_mean.h"
 #include "base/prose.h"
 #include "base/text.h"

@@ -18,7 +18,6 @@
 
 #include <cmocka.h>
 
-#include "base/strbuf.h"
 #include "cli/output_file_p.h"
 
 static char dir[64], path[128];

@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "cli/command_p.h"
+#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/inputs_p.h"
 #include "cli/read_files_p.h"

@@ -18,9 +18,10 @@
 #include "cli/share/neutral_names_p.h"
 #include "cli/share/neutral_text_p.h"
 #include "cli/share/shared_page_p.h"
-#include "imports/imported.h"
 #include "engine/state.h"
+#include "imports/imported.h"
 #include "lib/given.h"
+#include "loader/builtin_systems.h"
 #include "model/lesson.h"
 #include "model/names.h"
 

@@ -8,7 +8,6 @@
 #include <cmocka.h>
 
 #include "cli/options_p.h"
-#include "cli/command_p.h"
 
 struct choices { bool loud; const char *name; int format; output_list outputs; };
 

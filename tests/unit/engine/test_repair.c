@@ -22,12 +22,10 @@
 #include <cmocka.h>
 #include <jansson.h>
 
-#include "engine/evaluate.h"
 #include "engine/repair.h"
 #include "lib/cases.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "model/names.h"
 
 static const char *cases_path = "tests/semantics/engine/repair.jsonl";
 

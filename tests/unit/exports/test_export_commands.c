@@ -11,11 +11,9 @@
 
 #include <cmocka.h>
 
-#include "base/text.h"
 #include "exports/kind_texts_p.h"
 #include "exports/text/lines_p.h"
 #include "exports/text/slice_p.h"
-#include "exports/inventory/inventory_p.h"
 
 /* What may follow each of these can't make it write. */
 static const char *const reading[] = {

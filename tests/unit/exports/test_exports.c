@@ -18,6 +18,7 @@
 
 #include "base/amount.h"
 #include "base/random.h"
+#include "exports/exports.h"
 #include "exports/kind_texts_p.h"
 #include "exports/kinds_p.h"
 #include "exports/reader_p.h"
@@ -25,12 +26,13 @@
 #include "exports/text/lines_p.h"
 #include "exports/text/natural_order_p.h"
 #include "exports/text/slice_p.h"
-#include "exports/exports.h"
-#include "exports/inventory/inventory_p.h"
+#include "imports/write_placement.h"
 #include "lib/randoms.h"
 #include "loader/loader.h"
-#include "model/actions.h"
-#include "imports/write_placement.h"
+#include "model/scenario.h"
+#include "model/service.h"
+#include "model/shard.h"
+#include "model/topology.h"
 
 #define COUNT(a) (sizeof(a) / sizeof(*(a)))
 

@@ -14,7 +14,6 @@
 
 #include "base/random.h"
 #include "exports/exports.h"
-#include "loader/loader.h"
 #include "imports/write_placement.h"
 
 #define MOST_FILES 5

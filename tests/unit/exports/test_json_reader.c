@@ -17,7 +17,6 @@
 #include "exports/text/json_reader_p.h"
 #include "exports/text/slice_p.h"
 #include "exports/text/text_locator_p.h"
-#include "exports/reader_p.h"
 
 #define COUNT(a) (sizeof(a) / sizeof(*(a)))
 

@@ -14,7 +14,8 @@
 
 #include "base/strbuf.h"
 #include "exports/exports.h"
-#include "loader/loader.h"
+#include "model/roles.h"
+#include "yaml/source.h"
 
 #define COUNT(a) (sizeof(a) / sizeof(*(a)))
 #define MOST_FORMATS 9

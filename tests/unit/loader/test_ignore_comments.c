@@ -14,7 +14,6 @@
 
 #include "base/random.h"
 #include "base/strbuf.h"
-#include "loader/loader.h"
 #include "yaml/ignore_comments.h"
 
 #define I "# faultline:ignore "

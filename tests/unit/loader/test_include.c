@@ -13,7 +13,8 @@
 
 #include "base/strbuf.h"
 #include "loader/loader.h"
-#include "model/names.h"
+#include "model/service.h"
+#include "model/topology.h"
 
 /* ---- a directory with files ---- */
 

@@ -11,6 +11,7 @@
 #include "base/strbuf.h"
 #include "lib/loaded.h"
 #include "loader/builtin_systems.h"
+#include "model/topology.h"
 
 /* Appends the top-level sections in reverse order. */
 static void add_reversed_sections(struct strbuf *out, const char *text)

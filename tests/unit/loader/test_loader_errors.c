@@ -10,6 +10,7 @@
 
 #include "base/strbuf.h"
 #include "lib/loaded.h"
+#include "model/model.h"
 #include "yaml/codes.h"
 
 #define SERVICE TREE "services:\n  s:\n    replicas: [n1, n2, n3]\n"                      /* eight */

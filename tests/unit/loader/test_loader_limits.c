@@ -10,6 +10,7 @@
 
 #include "base/strbuf.h"
 #include "lib/loaded.h"
+#include "model/model.h"
 
 static void a_billion_laughs__are_counted_not_laughed(void **state)
 {

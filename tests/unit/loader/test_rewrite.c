@@ -15,6 +15,7 @@
 
 #include "base/mem.h"
 #include "lib/randoms.h"
+#include "loader/loader.h"
 #include "loader/rewrite.h"
 #include "model/names.h"
 #include "report/patch.h"

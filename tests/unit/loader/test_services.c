@@ -10,6 +10,7 @@
 
 #include "lib/loaded.h"
 #include "model/names.h"
+#include "model/topology.h"
 
 static void a_service__lays_its_fields_over_its_system_and_that_over_what_it_is_like(void **state)
 {

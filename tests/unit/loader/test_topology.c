@@ -8,8 +8,12 @@
 
 #include <cmocka.h>
 
+#include "base/duration.h"
 #include "lib/loaded.h"
 #include "model/lesson.h"
+#include "model/model.h"
+#include "model/scenario.h"
+#include "model/topology.h"
 
 static void a_whole_file__becomes_domains(void **state)
 {

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "lib/built.h"
 #include "model/names.h"
+#include "model/scenario.h"
 
 static const struct built regions = {
 	.levels = "region az rack",

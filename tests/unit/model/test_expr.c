@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/strbuf.h"
 #include "model/expr.h"
 
 static const char *const levels[] = { "region", "az", "dc", "rack", "node" };

@@ -14,13 +14,11 @@
 #include <cmocka.h>
 
 #include "analysis/survive.h"
-#include "base/text.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
 #include "reference/twin.h"
 #include "model/names.h"
 #include "query/query.h"
-#include "rules/rule_list.h"
 
 #define TRIALS 150
 #define STEPS 3

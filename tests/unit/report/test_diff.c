@@ -9,8 +9,8 @@
 #include <cmocka.h>
 
 #include "lib/analysed.h"
-#include "report/diff/diff_p.h"
 #include "report/diff_report.h"
+#include "report/diff_result.h"
 #include "rules/rule_list.h"
 
 struct judged_file {

@@ -13,6 +13,7 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "loader/loader.h"
 #include "report/check.h"
 #include "rules/rule_list.h"
 

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "lib/checked.h"
-#include "loader/builtin_systems.h"
+#include "systems/catalog.h"
 
 /* A system gets the first layout that has enough replicas for it. */
 static const char *const layouts[] = {

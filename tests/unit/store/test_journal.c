@@ -14,6 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+
+#include "store/db_p.h"
 #ifdef __linux__
 #include <sys/vfs.h>
 #endif

@@ -23,6 +23,7 @@
 #include "cli/explorer/session_recorder_p.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
+#include "store/db_p.h"
 #include "store/journal_p.h"
 
 /* ---- fault injection ---- */

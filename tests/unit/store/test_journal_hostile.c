@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/strbuf.h"
+#include "store/db_p.h"
 #include "store/journal_p.h"
 
 struct fixture { char folder[64], path[96]; };

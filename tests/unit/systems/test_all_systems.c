@@ -17,8 +17,8 @@
 #include "lib/given.h"
 #include "lib/stories.h"
 #include "loader/loader.h"
-#include "loader/builtin_systems.h"
 #include "model/doubts.h"
+#include "systems/catalog.h"
 
 /* ---- descriptions ---- */
 

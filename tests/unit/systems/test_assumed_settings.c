@@ -11,9 +11,9 @@
 #include "engine/state.h"
 #include "lib/given.h"
 #include "lib/stories.h"
-#include "loader/builtin_systems.h"
 #include "model/assumed_setting.h"
 #include "model/doubts.h"
+#include "systems/catalog.h"
 
 /* ---- placements and stories ---- */
 

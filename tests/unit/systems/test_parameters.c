@@ -11,10 +11,10 @@
 
 #include "lib/given.h"
 #include "lib/stories.h"
-#include "loader/loader.h"
-#include "loader/schema_keys.h"
 #include "loader/builtin_systems.h"
+#include "loader/schema_keys.h"
 #include "model/model.h"
+#include "model/semantics.h"
 
 #define NODES "faultline: 1\nlevels: [node]\ntopology: ['n(1..16)']\n"
 #define ON_NODES(fields) NODES "services: {s: {" fields "}}\n"

@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "lib/given.h"
-#include "loader/builtin_systems.h"
+#include "systems/catalog.h"
 
 #define PLACES "faultline: 1\nlevels: [az, node]\ntopology: {a: [n1], b: [n2], c: [n3]}\n"
 

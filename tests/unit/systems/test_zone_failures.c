@@ -16,7 +16,7 @@
 #include "engine/state.h"
 #include "lib/given.h"
 #include "lib/stories.h"
-#include "loader/builtin_systems.h"
+#include "systems/catalog.h"
 #include "yaml/source.h"
 
 #define PLACES "faultline: 1\nlevels: [region, az, node]\n" \

@@ -8,14 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/latency.h"
-#include "analysis/odds.h"
-#include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/wording.h"
 #include "model/names.h"
-#include "ui/ui_p.h"
 
 static void kill__shows_its_effects_at_once(void **state)
 {

@@ -15,7 +15,6 @@
 #include "lib/randoms.h"
 #include "model/names.h"
 #include "ui/view/overlay_p.h"
-#include "words/state_words.h"
 
 static const char yaml[] =
 	"faultline: 1\n"

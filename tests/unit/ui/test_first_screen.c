@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "lib/explorer.h"
-#include "ui/ui_p.h"
+#include "ui/view/view_p.h"
 
 /* Three zones with two racks each, another region, and a shared feed. */
 static const char shop[] =

@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "ui/theme.h"
-#include "words/state_words.h"
+#include "words/vocabulary.h"
 
 static struct grid blank(int w, int h, bool ascii)
 {

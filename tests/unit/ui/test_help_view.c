@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "lib/explorer.h"
+#include "ui/core/core_p.h"
 #include "ui/ui_p.h"
 
 static struct fixture open_page(int w, int h, bool touch)

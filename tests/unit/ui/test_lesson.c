@@ -18,7 +18,6 @@
 #include "lib/wording.h"
 #include "loader/builtin_systems.h"
 #include "model/lesson.h"
-#include "ui/ui_p.h"
 #include "ui/lesson_score.h"
 #include "ui/view/lesson/lesson_p.h"
 

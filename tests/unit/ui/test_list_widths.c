@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/randoms.h"
+#include "ui/core/core_p.h"
 #include "ui/ui_p.h"
 
 #define SEED 20261219u

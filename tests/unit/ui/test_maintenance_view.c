@@ -11,11 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/batches.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "ui/ui_p.h"
+#include "ui/core/core_p.h"
 
 #define SEED 20251219u
 

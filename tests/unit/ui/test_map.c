@@ -11,7 +11,6 @@
 #include "lib/explorer.h"
 #include "lib/wording.h"
 #include "model/names.h"
-#include "ui/ui_p.h"
 #include "ui/view/map_p.h"
 
 static const char *const files[] = {

@@ -11,11 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/randoms.h"
 #include "model/names.h"
 #include "ui/ui_p.h"
+#include "ui/view/view_p.h"
+#include "words/forecast_words.h"
 
 #define SEED 20261221u
 

@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "lib/explorer.h"
 #include "ui/ui_p.h"
+#include "ui/view/view_p.h"
 
 static void key_bar__is_made_of_buttons(void **state)
 {

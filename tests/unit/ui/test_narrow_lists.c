@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "lib/explorer.h"
 #include "lib/wording.h"
-#include "ui/ui_p.h"
+#include "ui/core/core_p.h"
 
 static const char brokers[] =
 	"faultline: 1\n"

@@ -12,8 +12,8 @@
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "ui/ui_p.h"
-#include "words/state_words.h"
+#include "ui/core/forecasts_p.h"
+#include "words/vocabulary.h"
 
 #define SEED 20251221u
 

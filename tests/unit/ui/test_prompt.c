@@ -7,14 +7,10 @@
 
 #include <string.h>
 
-#include "analysis/latency.h"
-#include "analysis/odds.h"
-#include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/wording.h"
-#include "model/names.h"
-#include "ui/ui_p.h"
+#include "ui/view/view_p.h"
 
 static void prompt__takes_the_grammar_of_actions(void **state)
 {

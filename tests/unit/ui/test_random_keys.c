@@ -14,7 +14,7 @@
 #include "base/text.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "ui/view/view_p.h"
+#include "ui/core/core_p.h"
 
 #define SEED 20240611u
 

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/randoms.h"
 #include "lib/wording.h"

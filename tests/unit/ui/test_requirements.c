@@ -18,7 +18,8 @@
 #include "loader/loader.h"
 #include "rules/rule_list.h"
 #include "rules/suppress.h"
-#include "ui/ui_p.h"
+#include "ui/core/core_p.h"
+#include "ui/core/requirements_p.h"
 #include "yaml/ignore_comments.h"
 
 struct opened { struct source source; struct fixture f; };

@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "lib/explorer.h"
-#include "ui/ui_p.h"
+#include "ui/core/core_p.h"
 
 static const char two_sites[] =
 	"faultline: 1\n"

@@ -15,8 +15,7 @@
 #include "analysis/outcome_table.h"
 #include "lib/explorer.h"
 #include "model/names.h"
-#include "ui/ui_p.h"
-#include "ui/view/why/why_p.h"
+#include "ui/view/view_p.h"
 
 static const char many[] =
 	"faultline: 1\n"

@@ -10,13 +10,11 @@
 
 #include "analysis/latency.h"
 #include "analysis/odds.h"
-#include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
 #include "lib/wording.h"
-#include "model/names.h"
-#include "ui/ui_p.h"
+#include "ui/view/view_p.h"
 
 static const char failing[] =
 	"faultline: 1\n"

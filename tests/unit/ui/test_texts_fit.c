@@ -15,7 +15,6 @@
 #include "base/mem.h"
 #include "lib/explorer.h"
 #include "lib/stories.h"
-#include "ui/theme.h"
 
 /* Keys that open all panels and views, in the healthy state and with failures. */
 static const char *const looks[] = {

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/evaluate.h"
+#include "engine/comparison.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"

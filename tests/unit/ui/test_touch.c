@@ -16,6 +16,7 @@
 #include "lib/given.h"
 #include "lib/randoms.h"
 #include "ui/ui_p.h"
+#include "ui/view/view_p.h"
 
 #define SEED 20261221u
 

@@ -8,13 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/latency.h"
-#include "analysis/odds.h"
 #include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/wording.h"
-#include "model/names.h"
+#include "ui/core/core_p.h"
 #include "ui/ui_p.h"
 
 static void first_screen__answers_before_it_is_asked(void **state)

@@ -9,17 +9,11 @@
 #include <string.h>
 
 #include "analysis/latency.h"
-#include "analysis/odds.h"
-#include "base/text.h"
 #include "lib/explorer.h"
 #include "lib/randoms.h"
 #include "lib/given.h"
 #include "lib/wording.h"
-#include "model/names.h"
-#include "words/state_words.h"
-#include "ui/ui_p.h"
 #include "ui/view/why/why_p.h"
-#include "words/why_words.h"
 
 static void why_of_a_domain__says_which_side_it_is_on(void **state)
 {

@@ -17,6 +17,7 @@
 #include "engine/state.h"
 #include "lib/randoms.h"
 #include "loader/loader.h"
+#include "model/model.h"
 #include "ui/ui.h"
 #include "web/shared_file.h"
 #include "yaml/ignore_comments.h"

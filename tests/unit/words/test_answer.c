@@ -6,7 +6,6 @@
 
 #include <cmocka.h>
 
-#include "base/text.h"
 #include "words/answer.h"
 
 static void put_piece(void *context, enum tone tone, const char *text, size_t len)

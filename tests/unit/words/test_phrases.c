@@ -9,6 +9,8 @@
 #include "base/prose.h"
 #include "base/text.h"
 #include "lib/loaded.h"
+#include "model/model.h"
+#include "model/shard.h"
 #include "words/phrases.h"
 
 static void assert_count(uint64_t n, const char *expected)

@@ -7,7 +7,6 @@
 
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "model/names.h"
 #include "words/reason_words.h"
 
 struct played { struct model *model; struct engine *engine; struct state *state; struct arena arena; };

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "lib/randoms.h"
+#include "model/service.h"
 #include "words/phrases.h"
 #include "words/rough_time.h"
 

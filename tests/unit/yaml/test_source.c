@@ -13,6 +13,7 @@
 
 #include "base/strbuf.h"
 #include "loader/loader.h"
+#include "model/model.h"
 
 static void expect_line(const struct source *s, uint32_t line, const char *expected)
 {

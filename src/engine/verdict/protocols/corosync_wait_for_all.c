@@ -6,6 +6,7 @@
  * 1. It applies only to two voting members. More than two need a majority anyway.
  * 2. A member that starts has no quorum until it reaches the other one.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 static bool votes(const struct eval *ev, uint16_t i)

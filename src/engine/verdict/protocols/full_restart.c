@@ -9,6 +9,7 @@
  * 2. With `restart: all`, nobody knows who has the newest data until the whole last set is back.
  * 3. With `restart: manual`, an operator starts the shard, even if all are back.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 bool full_restart_waits(const struct eval *ev)

@@ -13,6 +13,7 @@
  * 4. Rule 3 doesn't apply to a member without a record: one that was shut down cleanly, even if its
  *    machine was killed later, and one with a new disk.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 static bool in_component(const struct eval *ev, uint16_t i)

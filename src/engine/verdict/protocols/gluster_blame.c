@@ -9,6 +9,7 @@
  *    reaches a brick that is in sync, has data, and is blamed by nobody.
  * 3. Its marks end when it is in sync again.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 /* Rules 1 and 3. */

@@ -14,6 +14,7 @@
  * 5. A clean shutdown still counts as one while the replica is back, but waits for a dependency.
  * 6. If the whole last set is back with new disks, nobody waits: see blank.c.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 /* Rule 4. */

@@ -8,6 +8,7 @@
  * 2. After all have failed, such a replica waits for one that failed last.
  * 3. Once one of those is up, nobody waits anymore.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 void kafka_find_earlier_failures(struct eval *ev, const struct step_input *now)

@@ -9,6 +9,7 @@
  *    Members that leave the group in the same step don't count.
  * 3. While it waits, it answers queries from its own data.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 static bool stays_in_group(const struct eval *ev, const struct step_input *now, uint16_t i)

@@ -6,6 +6,7 @@
  * 1. A server that starts is sealed, however briefly it was down. It neither votes nor serves.
  * 2. It stays sealed until an operator unseals it, which is the action `repair`.
  */
+#include "engine/verdict/before_step_p.h"
 #include "engine/verdict/protocols_p.h"
 
 bool vault_stays_sealed(struct eval *ev, const struct step_input *now, uint16_t i)

@@ -1,4 +1,5 @@
 /* answer_bars - shows times and prices as bars, all on one linear scale. */
+#include "base/text.h"
 #include "ui/view/lesson/lesson_p.h"
 
 /* The phases of an outage. Other amounts have only the middle part. */

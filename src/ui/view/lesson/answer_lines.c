@@ -2,6 +2,7 @@
 #include "ui/view/lesson/lesson_p.h"
 
 #include "adviser/recovery.h"
+#include "base/text.h"
 #include "words/outcome_answer.h"
 
 enum { COLUMN_GAP = 2, SHORTEST_BAR = 16, MOST_ANSWERED_ROWS = 200 };

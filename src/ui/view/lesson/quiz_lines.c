@@ -1,7 +1,7 @@
 /* quiz_lines - writes the open question of a slide, with its choices. */
 #include "ui/view/lesson/lesson_p.h"
 
-#include "ui/core/ui_actions_p.h"
+#include "base/text.h"
 
 enum { RADIO_W = 4, CHOICE_GAP = 2, MARKER_W = 2 };
 

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "ui/core/ui_actions_p.h"
-
 enum { LONGEST_OPENING = 230 }; /* bytes: three lines of a small screen */
 
 /* Says what comes after the last slide. */

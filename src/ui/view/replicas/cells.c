@@ -1,8 +1,9 @@
 /* cells - the marks for replicas in the cells of the grid. */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "analysis/reasons.h"
 #include "base/bisect.h"
-#include "words/why_words.h"
+#include "base/text.h"
 
 /* More replicas in a cell have no names, or become a count. */
 enum { MOST_NAMED = 3, MOST_MARKS = 5, MOST_DENSE_MARKS = 2 };

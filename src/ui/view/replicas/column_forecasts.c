@@ -1,6 +1,8 @@
 /* column_forecasts - what the failure of each column would do: in one row, or for each line. */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "base/text.h"
+#include "ui/view/hand_view_p.h"
 #include "words/phrases.h"
 
 /* What can happen besides services that stop, the worst first. */

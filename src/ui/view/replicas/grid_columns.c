@@ -6,6 +6,9 @@
 
 #include <string.h>
 
+#include "base/text.h"
+#include "ui/view/hand_view_p.h"
+
 enum {
 	MEASURED_LINES = 100,
 	MIN_NAMES_W = 11,   /* "would stop", and a gap */

@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include "ui/view/hand_view_p.h"
+
 static void note_move(struct ui *ui)
 {
 	REPLICAS(ui)->cursor.pinned = true;

@@ -1,6 +1,7 @@
 /* grid_forecasts - what the grid asks the cache of forecasts: a change for each of its rows */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "words/forecast_words.h"
 #include "words/phrases.h"
 #include "words/problem_table.h"
 

@@ -5,6 +5,7 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "model/doubts.h"
+#include "ui/view/hand_view_p.h"
 #include "words/doubt_lines.h"
 #include "words/phrases.h"
 #include "words/reason_words.h"

@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "base/text.h"
+#include "model/names.h"
+
 domain_id header_above(const struct ui *ui, int band, uint32_t column)
 {
 	const struct replicas *v = REPLICAS(ui);

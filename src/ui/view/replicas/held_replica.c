@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/text.h"
+#include "ui/view/hand_view_p.h"
 #include "words/name_words.h"
 
 struct held_mark { const char *sign; enum text_style ink; domain_id place; bool is_held; };

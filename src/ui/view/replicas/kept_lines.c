@@ -1,4 +1,5 @@
 /* kept_lines - carries the lines of the grid across edits, so that a repaired row stays in view. */
+#include "model/implied.h"
 #include "ui/view/replicas/replicas_p.h"
 
 void forget_kept_lines(struct replicas *v)

@@ -3,9 +3,12 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "ui/view/condition_cells_p.h"
+#include "words/forecast_words.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
+#include "words/situation_words.h"
 
 const char *const verdict_titles[VERDICT_FORECAST] = {"Quorum", "Now", "Data"};
 

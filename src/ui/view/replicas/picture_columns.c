@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "base/text.h"
+
 enum {
 	MOST_FITTED_COLUMNS = 40,
 	STATE_SIGN_W = 2, /* after the name of a domain */

@@ -1,6 +1,7 @@
 /* picture_marks - what only a picture has: the writes of a lesson, and boxes around replicas. */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "base/text.h"
 #include "words/ledger_words.h"
 
 static const struct shard_ledger *ledger_of_line(const struct replicas *v,

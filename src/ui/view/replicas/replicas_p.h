@@ -14,7 +14,6 @@
 
 #include "analysis/replica_table.h"
 #include "ui/view/view_p.h"
-#include "words/situation_words.h"
 
 #define BOX_H 3     /* rows of a replica in a large picture */
 #define MAX_BANDS 4 /* rows of headers, one for each level */

@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "model/names.h"
+#include "ui/view/hand_view_p.h"
+
 /* ---- keys ---- */
 
 static void explain_line(struct ui *ui)

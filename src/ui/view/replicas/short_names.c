@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
+#include "model/names.h"
 #include "words/name_words.h"
 
 #define MOST_NEIGHBORS 200 /* a domain with more children drops only its own name from theirs */

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "base/sort.h"
+#include "model/shown_services.h"
 
 enum {
 	FEWEST_FOLDED = 4,

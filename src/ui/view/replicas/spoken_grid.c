@@ -1,7 +1,6 @@
 /* spoken_grid - the lines of the grid as sentences, for screen readers. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "words/name_words.h"
 #include "words/phrases.h"
 
 #define MOST_SPOKEN_MARKS 24

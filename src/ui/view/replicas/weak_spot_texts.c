@@ -1,8 +1,10 @@
 /* weak_spot_texts - says why a line has a `!`. */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "model/names.h"
 #include "words/name_words.h"
 #include "words/phrases.h"
+#include "words/vocabulary.h"
 
 #define MOST_WRITTEN 100
 

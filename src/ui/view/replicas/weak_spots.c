@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "model/shown_services.h"
+
 #define MOST_CROWDS_TRIED 1000 /* rows; each takes an evaluation */
 
 const struct missed *finding_of_row(const struct ui *ui, const struct replica_row *row)

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "ui/view/view_p.h"
+
 bool has_description(const struct ui *ui)
 {
 	VEC_EACH(at, &ui->history.line)

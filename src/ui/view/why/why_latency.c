@@ -1,8 +1,7 @@
 /* why_latency - details about changes in write latency, for shards that still accept writes. */
 #include "ui/view/why/why_p.h"
 
-#include "analysis/traffic.h"
-#include "base/ascii.h"
+#include "model/names.h"
 #include "words/name_words.h"
 
 bool why_find_delay(struct ui *ui, uint32_t shard, place_id p, struct shard_failure *ret)

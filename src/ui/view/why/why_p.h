@@ -6,10 +6,7 @@
 #define UI_WHY_P_H
 
 #include "analysis/doubts.h"
-#include "base/sandboxed_child.h"
-#include "engine/comparison.h"
-#include "ui/view/view_p.h"
-#include "words/outcome_answer.h"
+#include "ui/core/core_p.h"
 
 /* ---- the state of the panel ---- */
 

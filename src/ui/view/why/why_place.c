@@ -5,11 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/reasons.h"
 #include "analysis/traffic.h"
+#include "base/amount.h"
 #include "base/ascii.h"
 #include "base/prose.h"
+#include "model/names.h"
+#include "ui/view/view_p.h"
+#include "words/forecast_words.h"
 #include "words/name_words.h"
-#include "words/why_words.h"
+#include "words/outcome_answer.h"
 
 /* Returns whether the results for a place are for this one and up to date. */
 static inline bool why_knows_place(const struct ui *ui, place_id p)

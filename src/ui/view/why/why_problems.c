@@ -1,4 +1,5 @@
 /* why_problems - the problems of the grid's pane, above the details and below the map. */
+#include "ui/view/view_p.h"
 #include "ui/view/why/why_p.h"
 
 bool problems_work(struct ui *ui, uint32_t *budget)

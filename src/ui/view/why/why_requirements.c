@@ -4,8 +4,6 @@
  */
 #include "ui/view/why/why_p.h"
 
-#include "analysis/traffic.h"
-#include "base/ascii.h"
 #include "words/phrases.h"
 
 #define MAX_FINDINGS 3 /* most findings shown for a domain */

@@ -7,9 +7,14 @@
 #include <string.h>
 
 #include "analysis/leaders.h"
+#include "base/text.h"
 #include "engine/harm.h"
+#include "model/names.h"
+#include "ui/view/view_p.h"
 #include "words/doubt_lines.h"
+#include "words/forecast_words.h"
 #include "words/name_words.h"
+#include "words/state_words.h"
 #include "words/step_lines.h"
 #include "words/why_words.h"
 

@@ -6,10 +6,17 @@
 
 #include <string.h>
 
+#include "adviser/recovery.h"
 #include "base/prose.h"
+#include "base/text.h"
+#include "model/shown_services.h"
+#include "ui/view/view_p.h"
+#include "words/outcome_answer.h"
 #include "words/phrases.h"
+#include "words/state_words.h"
 #include "words/step_lines.h"
 #include "words/unit_words.h"
+#include "words/vocabulary.h"
 #include "words/why_words.h"
 
 /*

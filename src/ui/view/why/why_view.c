@@ -6,7 +6,9 @@
 
 #include <string.h>
 
+#include "ui/view/view_p.h"
 #include "words/name_words.h"
+#include "words/state_words.h"
 
 /* Returns the selected shard, the shard on the map, or NO_SHARD. */
 static uint32_t shard_in_details(const struct ui *ui)

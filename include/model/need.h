@@ -1,0 +1,29 @@
+/* need - a dependency of one service on another: an entry of `needs` in a file */
+#ifndef MODEL_NEED_H
+#define MODEL_NEED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/diag.h"
+
+enum need_mode {
+	NEED_PASS, NEED_DOWN, NEED_READ_ONLY, NEED_FREEZE, NEED_START, NEED_NO_NEW_MEMBERS,
+	NEED_OPTIONAL, /* only in service.optional_needs */
+	NEED_MODES
+};
+extern const char *const need_mode_names[NEED_MODES + 1]; /* ends with NULL */
+struct need {
+	uint32_t service;
+	enum need_mode mode;
+	bool all;          /* `of: all`: all shards of the dependency must be available */
+	/*
+	 * `in: LEVEL`: each replica needs the dependency inside its own domain of this level; 0 if not
+	 */
+	uint8_t level;
+	struct src_pos pos;
+	enum need_mode advised; /* what the system really needs: the same mode, or a weaker one */
+	bool is_plain;          /* the file names only the service, without a mode */
+};
+
+#endif

@@ -1,0 +1,360 @@
+/*
+ * semantics - how a system replicates: its quorums, failover, restarts, repairs and timers.
+ *
+ * Most members of struct semantics are a key in the file of a system: see model/behavior_keys.inc.
+ */
+#ifndef MODEL_SEMANTICS_H
+#define MODEL_SEMANTICS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/duration.h"
+#include "model/expr.h"
+#include "model/requirements.h"
+
+enum ack_rule { ACK_EXPR, ACK_INSYNC, ACK_LEADER };
+enum failover {
+	FAILOVER_AUTO, FAILOVER_MANUAL, FAILOVER_NONE,
+	FAILOVER_QUORUM, /* members with a quorum give empty seats to standbys */
+	FAILOVER_REFILL, /* manual, but members that accept writes give empty seats to standbys */
+	FAILOVER_OPERATOR, /* only an operator replaces the leader, also by a voter */
+	/*
+	 * as FAILOVER_QUORUM, but a standby only replaces the voter of its own shard in a service that
+	 * needs this one
+	 */
+	FAILOVER_SHARD,
+};
+/* What members that aren't up to date do with reads. */
+enum stale {
+	STALE_NONE,
+	STALE_SERVE,
+	STALE_SYNCED,    /* only members serve them that have had a leader since their start */
+	STALE_COMMITTED, /* none serves them, but reads lag behind writes that too few members have */
+};
+/* Whether a stale replica can become leader without an operator. */
+enum unclean {
+	UNCLEAN_MANUAL, UNCLEAN_AUTO,
+	UNCLEAN_FAILURE, /* as UNCLEAN_AUTO, but not after a clean shutdown of the leader */
+};
+/* What the listed replicas are, in a system that has both. */
+enum replicas_are { REPLICAS_ARE_UNSTATED, REPLICAS_ARE_COPIES, REPLICAS_ARE_INSTANCES };
+enum fencing {
+	FENCING_QUORUM, FENCING_NONE,
+	FENCING_OPERATOR, /* only an operator makes another side write, too */
+};
+/* The replicas over which votes are counted. The current members settle with each working step. */
+enum electorate {
+	ELECTORATE_CONFIGURED,
+	ELECTORATE_LIVE,    /* current members; one that is drained leaves at once */
+	ELECTORATE_SETTLED, /* current members; one that is drained counts until the shard settled */
+	ELECTORATE_LEAVING, /* as ELECTORATE_LIVE, but one that is drained also leaves below `floor` */
+};
+/* What a member that returns lacks until an operator acts: `returns_without`. */
+enum returns_without {
+	WITHOUT_NOTHING,
+	WITHOUT_WRITES, /* those that it missed; it gets new ones */
+	WITHOUT_VOTE,   /* it takes no part at all, as a sealed Vault server */
+};
+/* What happens to the other shards of a service while one is neither writable nor readable. */
+enum shard_outage {
+	OUTAGE_ALONE,
+	OUTAGE_STOPS_ALL,
+	OUTAGE_STOPS_POOLS, /* with several pools, writes stop; reads also if it is in the first */
+};
+/* What a replaced member may do before it has the data. */
+enum empty {
+	EMPTY_WAITS, EMPTY_VOTES,
+	EMPTY_FOLLOWS, /* it votes, but never leads */
+	EMPTY_QUORUM,  /* it waits until a quorum of the others fills it */
+	/* it waits, but the others copy the empty disk of a leader that is back before they notice */
+	EMPTY_LEADS,   /* which leads on */
+	EMPTY_WIPES,   /* which doesn't lead any more */
+};
+/* Who starts a shard that has lost all of its data: `start_empty`. */
+enum empty_start { EMPTY_START_NEVER, EMPTY_START_ACCEPT, EMPTY_START_AUTO };
+/* What a shard waits for after all of its members were down. */
+enum restart {
+	RESTART_QUORUM,
+	RESTART_ALL,       /* all last in-sync replicas */
+	RESTART_LAST,      /* the replica that failed last */
+	RESTART_CLEAN,     /* one that was stopped in order, or all last in-sync replicas */
+	RESTART_MANUAL,    /* an operator */
+	RESTART_COMPONENT, /* all members that formed the last quorum, also after its loss */
+	RESTART_ANY,       /* nobody: each copy accepts writes by itself */
+	RESTART_ADMITTED,  /* a majority that has kept running, also if not all were down */
+	RESTART_MEET,      /* both of two voting members */
+};
+/* How a leader that is drained gives up its role. */
+enum handover {
+	HANDOVER_UNSET,     /* a member takes over without a pause, a standby needs its promotion */
+	HANDOVER_BEFORE,    /* without any pause */
+	HANDOVER_ANNOUNCED, /* the others elect at once */
+	HANDOVER_NONE,      /* the others notice it as after a failure */
+	HANDOVER_LOSSY,     /* as HANDOVER_BEFORE, but without the last writes */
+};
+/* What pauses if it needs a member that returned in the same step. */
+enum rejoin {
+	REJOIN_READY,     /* nothing */
+	REJOIN_LATE,      /* writes */
+	REJOIN_LATE_VOTE, /* only a change of the leader */
+};
+/* What a shard does that lost a replica while a dependency keeps it from electing a leader. */
+enum frozen {
+	FROZEN_SERVES,   /* it serves reads */
+	FROZEN_LEADER,   /* only its leader serves them */
+	FROZEN_STOPS,    /* it serves nothing */
+	FROZEN_MEMBERS,  /* as FROZEN_SERVES, but for any member, and also without a leader */
+	FROZEN_FAILSAFE, /* as FROZEN_SERVES, but even for a member that only follows */
+};
+/* What needs the dependencies of a service, besides writes and reads. */
+enum coordinator {
+	COORDINATOR_LEADERS, /* elections need those with `freeze` */
+	COORDINATOR_MEMBERS, /* new, replaced and repaired members need all; elections need none */
+	COORDINATOR_BOTH,    /* both, and members that start need all */
+	COORDINATOR_DECIDES, /* the same, and a leader that reaches those with `freeze` leads on */
+};
+/* Which members confirm a write. */
+enum confirm {
+	CONFIRM_ANY,        /* the first ones that answer */
+	CONFIRM_CHOSEN,     /* certain members, until the loss of one is detected */
+	CONFIRM_EACH_OTHER, /* members also wait for the answers of each other */
+	CONFIRM_TWO_PHASE,  /* they are asked twice: to prepare, and to commit */
+};
+/* Whose disks a write waits for. */
+enum disk_use {
+	DISK_LEADER, /* the disk of the leader, and then those of the members that confirm */
+	DISK_QUORUM, /* those of the members that confirm; the leader is one of them, if needed */
+	DISK_OWN,    /* only that of the member that gets the write */
+};
+/* Which changes of members the system refuses. */
+enum member_changes {
+	CHANGES_ANY,      /* none while the shard accepts writes */
+	CHANGES_MAJORITY, /* those that leave no majority of the new members up */
+	CHANGES_HEALTHY,  /* the same, and new members while a voter is down */
+	/*
+	 * as CHANGES_MAJORITY, but a learner that becomes a voter can't acknowledge the change, so
+	 * writes can wait for others
+	 */
+	CHANGES_ACKNOWLEDGED,
+	CHANGES_PRESENT,  /* those after which a listed member is down; a step makes one list */
+	CHANGES_OTHERS,   /* as CHANGES_MAJORITY, but a new member doesn't count as up */
+};
+/* Where acknowledged data is that isn't on disk yet. */
+enum unflushed {
+	UNFLUSHED_MEMBERS, /* in the memory of each member */
+	UNFLUSHED_LEADER,  /* only in that of the leader, because its disk is copied */
+};
+
+/* How a system replaces the replicas of failed machines by itself: see engine/repair.h. */
+struct repair {
+	bool is_described;    /* false: nobody has said how the system does it */
+	bool happens;         /* false: a person replaces them */
+	duration after;       /* how long a machine must be down */
+	uint8_t except;       /* a failed domain at this level or above it is waited for; 0: none is */
+	uint32_t least;       /* a machine is given up only while this percentage of them is in */
+	bool needs_data;      /* enough data is sufficient; otherwise the shard must accept writes */
+	bool must_spread;     /* replicas wait if 'spread' can't be met */
+	uint8_t apart;        /* no domain at this level gets a second replica; 0: any may */
+	bool by_hash;         /* machines are chosen by capacity, whether they have room or not */
+	uint32_t fill;        /* a machine takes nothing that makes it fuller than this percentage */
+	const char *full;     /* what happens when a machine is full, or NULL */
+	double speed;         /* bytes per second that a machine receives at most, or AMOUNT_NONE */
+};
+
+/*
+ * Where the copies of a shard are if it has fewer than replicas are listed: `replication_factor`.
+ * The listed machines are then those of the cluster, and each part of the data is on some of them.
+ * The most copies in each domain of a level are in the order of the levels, the deepest first.
+ */
+#define MAX_COPIES 32u      /* of one shard, if there are fewer than machines */
+#define MAX_COPY_LIMITS 8u
+struct copy_limit { uint8_t level; uint32_t most; };
+struct copies {
+	uint32_t n;             /* 0: each listed replica is a copy */
+	uint32_t all;           /* copies of the shard: `n`, or the sum over all domains */
+	uint8_t within;         /* `n` counts in each domain of this level; 0 for the whole shard */
+	uint8_t nlimits;        /* without effect if they leave too little room for all copies */
+	/* the system meets the limits of this level and deeper ones by itself; 0 if none */
+	uint8_t ensured;
+	bool fill_limits;       /* some domain has as many copies as each limit allows */
+	/* by default, the system ignores the limits: `copies_apart: configured` */
+	bool needs_setting;
+	struct copy_limit limits[MAX_COPY_LIMITS];
+};
+
+/* Quorum expressions for writes, reads and acknowledgments. */
+struct quorums {
+	struct expr write, read, ack; /* ack is only valid with ACK_EXPR */
+	enum ack_rule ack_rule;
+};
+
+/* Whose losses of data a service has: its own, those of its storage, or none. */
+enum data_in { DATA_IN_MEMBERS, DATA_IN_NEEDS, DATA_IN_NONE };
+
+/*
+ * Replication semantics of a service: those of its system, overridden by fields of the service.
+ * A member needs a row in model/behavior_keys.inc, or a line in pack_semantics().
+ */
+struct semantics {
+	const char *system;     /* display name */
+	struct quorums quorums;
+	bool has_fallback;
+	duration fallback_after;
+	bool fallback_ends;     /* `after_restart: ends`: only the leader's memory has the mode */
+	bool leader_falls_back; /* `fallback_by: leader`: nobody else enters the mode */
+	struct quorums fallback;
+	/* replicas or fragments needed to reconstruct the data; 0 for stateless services */
+	uint32_t min_fragments;
+	bool has_leader;        /* `leader: one` */
+	enum stale stale;
+	enum failover failover;
+	enum fencing fencing;
+	enum unclean unclean;
+	enum electorate electorate;
+	uint32_t floor;         /* minimum size of an electorate of current members, at least 1 */
+	enum empty empty;
+	enum restart restart;
+	enum handover handover;
+	/* what an operator runs before stopping a leader, and to start a shard that waits; or NULL */
+	const char *handover_command, *start_command;
+	const char *move_command; /* what moves the leadership of a running leader away; or NULL */
+	bool pauses;            /* `partial: pause`: members that see too few others stop */
+	/*
+	 * `arbiter_votes: ties`: arbiters have one vote together, and only with an even number of other
+	 * votes
+	 */
+	bool arbiters_break_ties;
+	/* `catch_up: new`: a replica that returns gets only new writes, so it lacks the others */
+	bool keeps_gaps;
+	enum empty_start starts_empty;
+	/*
+	 * `lower_quorum: accept`: without `has_fallback`, `fallback` is a mode that an operator starts
+	 */
+	bool lowers_quorum;
+	/* `force_keeps: data`: a forced quorum drops the arbiters, and a follower can lead it */
+	bool force_keeps_data;
+	uint32_t min_standbys;  /* standbys and learners that must be up for writes */
+	enum confirm confirm;
+	enum disk_use disk;
+	uint32_t syncs;         /* of each disk that a write waits for; at least 1 */
+	enum frozen frozen;
+	enum coordinator coordinator;
+	/* `detector: coordinator`: a coordinator that lost its leader replaces it before it detects */
+	bool coordinator_detects;
+	enum member_changes member_changes;
+	/* `blame: stale`: members remember who missed writes, and don't serve with them alone */
+	bool blames;
+	enum rejoin rejoin;
+	/* `after_crash: rejoins`: a member that is back at once has failed for the others */
+	bool crashes_count;
+	/* a write is sent once to each domain of this level, and copied inside it; 0 if not */
+	uint8_t relay;
+	/*
+	 * interval of writes to disk: acknowledged data can be only in memory for so long.
+	 * DURATION_NONE if nothing is ever written, so a member that stops loses all of its data
+	 */
+	duration flush;
+	enum unflushed unflushed;
+	duration lag, backup_interval, restore;             /* DURATION_NONE if unknown */
+	duration detect, elect, promote, operator, reroute; /* 0 by default */
+	struct copies copies;
+	duration elect_after_cut; /* instead of `elect`, after a partition without a quorum */
+	/* `next_leader: first`: the first listed voter that is up leads; else nobody knows which */
+	bool leads_in_order;
+	duration detect_slow; /* instead of `detect`, for a member that is up, but doesn't keep up */
+	/* `read_from: one`: a read waits for no more members than have the data together */
+	bool reads_one;
+	/* only one side of a split brain keeps its writes: with a leader, or `after_split: discard` */
+	bool discards_side;
+	enum data_in data_in;
+	enum returns_without returns_without;
+	const char *return_command; /* what an operator runs to give the member that; or NULL */
+	enum shard_outage shard_outage;
+	uint32_t first_pool;    /* how many shards the first pool has; 0 if their names decide */
+	enum replicas_are replicas_are;
+	/* `new_writes: elsewhere`: with `copies`, writes go to any placement that accepts them */
+	bool writes_elsewhere;
+	duration detect_member; /* instead of `detect`, for a member that writes wait for */
+	duration switchover;    /* the pause while a drained leader hands over; 0 by default */
+	duration resume;        /* the shortest pause in a step that ends an outage; 0 by default */
+	duration cold_start;    /* a further pause if no member stayed up; 0 by default */
+	duration recreate;      /* until a provider has replaced the last member; or DURATION_NONE */
+};
+
+/* Returns whether the fallback mode is a quorum that an operator has lowered. */
+static inline bool can_lower_quorum(const struct semantics *sem)
+{
+	return sem->lowers_quorum && !sem->has_fallback;
+}
+static inline bool serves_stale(const struct semantics *sem)
+{
+	return sem->stale == STALE_SERVE || sem->stale == STALE_SYNCED;
+}
+/* Returns whether a drained leader gives up its role before it stops. */
+static inline bool hands_over_first(const struct semantics *sem)
+{
+	return sem->handover == HANDOVER_BEFORE || sem->handover == HANDOVER_LOSSY;
+}
+/* Returns whether votes are counted over the current members instead of the configured ones. */
+static inline bool counts_current_members(const struct semantics *sem)
+{
+	return sem->electorate != ELECTORATE_CONFIGURED;
+}
+/* Returns whether a replaced member has no vote before it has the data. */
+static inline bool waits_for_data(const struct semantics *sem)
+{
+	return sem->empty != EMPTY_VOTES && sem->empty != EMPTY_FOLLOWS;
+}
+/* Returns whether each copy accepts writes by itself, whatever the others have. */
+static inline bool writes_alone(const struct semantics *sem)
+{
+	return !sem->has_leader && (sem->fencing == FENCING_NONE || sem->restart == RESTART_ANY);
+}
+/* Returns whether a quorum replaces failed voters, usually by the nearest standbys. */
+static inline bool has_nearest_standbys(const struct semantics *sem)
+{
+	return sem->failover == FAILOVER_QUORUM || sem->failover == FAILOVER_SHARD;
+}
+/* Returns whether members that accept writes give the seats of failed ones to standbys. */
+static inline bool refills_seats(const struct semantics *sem)
+{
+	return has_nearest_standbys(sem) || sem->failover == FAILOVER_REFILL;
+}
+
+/*
+ * Fields that can have formulas for the replicas of a shard, as text: see model/formula.h. NULL if
+ * not set.
+ */
+enum quorum_field {
+	QUORUM_WRITE, QUORUM_READ, QUORUM_ACK, QUORUM_REBUILD,
+	QUORUM_FALLBACK_WRITE, QUORUM_FALLBACK_READ, QUORUM_FALLBACK_ACK,
+	QUORUM_FIELDS
+};
+struct quorum_texts {
+	const char *of[QUORUM_FIELDS];
+	const char *fencing, *flush, *switchover; /* NULL if they are the same for all shards */
+};
+/*
+ * Returns whether a majority of votes elects the leader. An elected leader gets recent writes from
+ * the members that it reaches. Without an election a promoted replica continues from its own data.
+ */
+bool semantics_elect_leader(const struct semantics *sem);
+/* Returns whether writes need a majority, with or without a leader. */
+bool writes_need_majority(const struct semantics *sem);
+/* Returns the deepest level in which a target has a local quorum, as in "any in local dc", or 0. */
+uint8_t local_quorum_level(const struct semantics *sem, enum target t);
+
+/* The semantics of shards with these roles, an index into m->rolesets. */
+struct roleset_semantics { uint32_t roles; struct semantics sem; };
+
+/* What another setting changes in a service: see the members of struct service. */
+struct changed_semantics {
+	struct semantics sem;
+	const struct quorum_texts *formulas;
+	struct roleset_semantics *by_roles;
+	uint32_t nby_roles;
+	struct repair repair;
+};
+
+#endif

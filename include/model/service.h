@@ -1,0 +1,161 @@
+/* service - a replicated service, with its semantics, requirements and dependencies */
+#ifndef MODEL_SERVICE_H
+#define MODEL_SERVICE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "model/need.h"
+#include "model/requirements.h"
+#include "model/roles.h"
+#include "model/semantics.h"
+#include "model/shard.h"
+
+/* What the services of a system are for. */
+enum purpose {
+	PURPOSE_DATA,
+	PURPOSE_ROUTING, /* it only leads clients to others */
+	PURPOSE_CONTROL, /* it schedules or coordinates, and keeps only its own data */
+};
+
+/* What a product calls a shard: "partition", "partitions". NULL if it has no word of its own. */
+struct shard_name { const char *one, *many; };
+
+struct service {
+	uint32_t first_shard, nshards; /* a contiguous range */
+	str_id name;
+	/*
+	 * The semantics of the first shard. Others can have different quorums and a different
+	 * `min_fragments`, so use shard_semantics() for these.
+	 */
+	struct semantics sem;
+	const struct quorum_texts *formulas; /* NULL if all shards have the same semantics */
+	/* System parameters derived from the topology, for display: "dc: region", or "". */
+	const char *assumed;
+	const char *root_parameter; /* the only one of these if its level is "root", or NULL */
+	/*
+	 * Names of the system parameters that determine a quorum field, for messages: "'min_insync'",
+	 * "'write_quorum' or 'ensemble'". NULL if the field is set itself.
+	 */
+	const char *set_by[QUORUM_FIELDS];
+	/* with formulas, the semantics for each roleset, sorted by roleset */
+	struct roleset_semantics *by_roles;
+	uint32_t nby_roles;
+	struct spread_goal *spread;
+	uint32_t nspread;
+	struct survive_goal *survive;
+	uint32_t nsurvive;
+	struct time_goal rpo, rto;
+	duration may_lose; /* recent writes whose loss is accepted; DURATION_NONE for all data */
+	/* bytes written per second to each shard, and bytes stored in it; AMOUNT_NONE if not set */
+	double traffic, size;
+	double load; /* what clients ask of each shard, in the unit of max_load; or AMOUNT_NONE */
+	/* from `load` in `survive`, or one for each level there */
+	struct load_goal *load_goals;
+	uint32_t nload_goals;
+	struct src_pos load_goals_pos; /* of the value of `load` in `survive`; line 0 if not set */
+	struct repair repair;
+	bool without_system;  /* the file says nothing about its system, so it is the built-in raft */
+	bool by_settings;     /* its settings choose another system than the one in the file */
+	bool regional;        /* a replica can be a whole zone or region, and not one machine in it */
+	bool may_stop;        /* `survive: none` or --may-stop: maintenance only protects its data */
+	/*
+	 * For `system: external`, the shared domain that stands for it; otherwise 0. Its only replica
+	 * is on the root, and fails with nothing but that place.
+	 */
+	place_id outside;
+	struct default_roles default_roles;
+	/*
+	 * What the system usually has, if `replicas` lists more machines and the file doesn't say how
+	 * many copies there are; otherwise n is 0. If only `all` is 0, results are only known for a
+	 * copy on each machine.
+	 */
+	struct copies usual_copies;
+	/* what it does with these, because quorums can depend on their number; or NULL */
+	const struct changed_semantics *with_usual_copies;
+	struct need *needs;
+	uint32_t nneeds;
+	/* Services that it uses, but works without. They are only listed, and change no result. */
+	struct need *optional_needs;
+	uint32_t noptional_needs;
+	/*
+	 * With `shard_outage`, the number of leading shards whose outage stops the reads of all others.
+	 * The outage of any shard then stops all writes. 0 if shards are independent.
+	 */
+	uint32_t vital_shards;
+	bool implied; /* not in the file, but derived from the replicas of another service */
+	uint32_t owner;          /* if implied: that service */
+	const char *quorum_name; /* if implied, and no part of its owner: "masters", "volume" */
+	/* its system has a `replica_system`, which isn't used because replicas are on several levels */
+	bool ignores_replica_system;
+	struct src_pos pos;        /* position of its name */
+	struct src_pos quorum_pos; /* position of its write expression, or of its name */
+	/* position of 'generate' if its shards can be on all machines; otherwise line 0 */
+	struct src_pos anywhere;
+	struct shard_name shard_name;
+	enum purpose purpose;
+	const struct offers *offers; /* what its product lets users change (model/offers.h), or NULL */
+	const struct procedures *procedures; /* after a disaster (model/procedures.h), or NULL */
+};
+
+/* Counts the dependencies of a service with the optional ones, for lists of them. */
+static inline uint32_t count_listed_needs(const struct service *sv)
+{
+	return sv->nneeds + sv->noptional_needs;
+}
+
+static inline const struct need *listed_need(const struct service *sv, uint32_t i)
+{
+	return i < sv->nneeds ? &sv->needs[i] : &sv->optional_needs[i - sv->nneeds];
+}
+
+/*
+ * Returns whether a service keeps its data in this dependency, as virtual machines do in their
+ * storage. The service then loses what the dependency loses.
+ */
+static inline bool need_is_storage(const struct service *sv, const struct need *need)
+{
+	return sv->sem.data_in == DATA_IN_NEEDS &&
+	       (need->mode == NEED_PASS || need->mode == NEED_DOWN);
+}
+
+/* Returns the first dependency that is the storage of a service and has data, or NULL. */
+const struct need *first_storage(const struct model *m, const struct service *sv);
+/* Returns the number of services that the file has: all but the implied ones, which come last. */
+uint32_t count_own_services(const struct model *m);
+/* Returns the service in the file that an implied one belongs to, or else the service itself. */
+uint32_t owner_of_service(const struct model *m, uint32_t service);
+/*
+ * Returns whether a service is implied, and only decides whether the replicas of its owner are up,
+ * as "table (azs)" does for each region. People see only its effect on the owner.
+ */
+static inline bool is_part_of_service(const struct service *sv)
+{
+	return sv->implied && !sv->quorum_name;
+}
+/*
+ * Marks the levels in the quorum expressions of a service, including fallback mode, and those that
+ * decide where its copies are.
+ */
+void service_levels(const struct service *sv, bool ret_used[MAX_LEVELS + 1]);
+/* Returns the semantics of a shard with these roles, an index into m->rolesets. */
+const struct semantics *semantics_of_roles(const struct service *sv, uint32_t roles);
+static inline const struct semantics *shard_semantics(const struct model *m, uint32_t g)
+{
+	return semantics_of_roles(&m->services[model_service_of(m, g)], m->shards[g].roles);
+}
+/* Returns the number of replicas that have the same data: fewer than listed with a factor. */
+static inline uint32_t shard_copies(const struct model *m, uint32_t g)
+{
+	const struct copies *copies = &m->services[model_service_of(m, g)].sem.copies;
+
+	return copies->n ? copies->all : shard_size(m, g);
+}
+/* Returns the position of a shard's name in its file. */
+static inline struct src_pos shard_place(const struct model *m, uint32_t g)
+{
+	return (struct src_pos){.line = m->shards[g].line, .col = m->shards[g].col,
+	                       .file = m->services[model_service_of(m, g)].pos.file};
+}
+
+#endif

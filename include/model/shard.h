@@ -1,0 +1,69 @@
+/* shard - a part of the data that fails over as a unit, and where its replicas are */
+#ifndef MODEL_SHARD_H
+#define MODEL_SHARD_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/intern.h"
+#include "model/ids.h"
+#include "model/model.h"
+
+struct shard {
+	str_id name;
+	uint32_t roles;         /* index into m->rolesets: the role of each replica, in listed order */
+	uint32_t line, col;
+};
+
+struct roleset { uint8_t *roles; uint32_t len; };
+
+enum shards_origin {
+	SHARDS_IMPORTED,  /* from an export */
+	SHARDS_GENERATED, /* by `generate` */
+	SHARDS_SPLIT,     /* from one list of all nodes */
+	SHARDS_DERIVED,   /* the file lists a region instead of zones, or more than the members */
+};
+
+/* A range of shards whose replicas aren't listed in the file, so they can't be moved there. */
+struct unlisted_shards {
+	uint32_t first, end;
+	uint8_t origin; /* enum shards_origin */
+};
+
+/*
+ * Index of the shards with a replica on each domain: shards[first[d] .. first[d + 1]). Lists a
+ * shard once for each domain. A subtree has a contiguous range, because domains are in pre-order.
+ */
+struct shards_on {
+	uint32_t *first; /* [ndomains + 1] */
+	uint32_t *shards;
+};
+
+/* Returns the service of a shard by binary search. */
+uint32_t model_service_of(const struct model *m, uint32_t shard);
+static inline uint32_t shard_size(const struct model *m, uint32_t g)
+{
+	return m->first_replica[g + 1] - m->first_replica[g];
+}
+static inline const domain_id *shard_places(const struct model *m, uint32_t g)
+{
+	return m->replicas + m->first_replica[g];
+}
+/* Returns the machine of replica i before its system moved it. */
+static inline domain_id member_home(const struct model *m, uint32_t g, uint32_t i)
+{
+	return (m->homes ? m->homes : m->replicas)[m->first_replica[g] + i];
+}
+static inline const uint8_t *shard_roles(const struct model *m, uint32_t g)
+{
+	return m->rolesets[m->shards[g].roles].roles;
+}
+/* Returns whether a shard has only one replica, not counting backups. */
+bool has_one_server(const struct model *m, uint32_t g);
+/*
+ * Returns the index of shards by domain. It is created at the first call, because most commands
+ * don't need it. The model must be sealed.
+ */
+const struct shards_on *model_shards_on(const struct model *m);
+
+#endif

@@ -1,0 +1,113 @@
+/*
+ * topology - the tree of failure domains, shared domains such as power feeds, and network links.
+ *
+ * Domains are numbered in pre-order, so the subtree of d is the range [d, m->domains[d].end), and
+ * "is b inside a" takes two comparisons. Domain 0 is the virtual root above all levels.
+ *
+ *   number   0      1    2    3    4    5    6    7
+ *            root   us   a    n1   n2   b    n3   eu      us = [1, 7), a = [2, 5), b = [5, 7)
+ */
+#ifndef MODEL_TOPOLOGY_H
+#define MODEL_TOPOLOGY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/diag.h"
+#include "base/duration.h"
+#include "base/intern.h"
+#include "model/ids.h"
+#include "model/model.h"
+
+/*
+ * Failure rates and network properties of a domain. Values that the file doesn't set are negative,
+ * DURATION_NONE or AMOUNT_NONE.
+ */
+struct attributes {
+	double down;          /* probability of being down */
+	duration mtbf, mttr;
+	duration rtt;
+	/*
+	 * Bandwidth between two domains inside, in bytes per second in each direction, and the price
+	 * per GB. Shared domains have neither.
+	 */
+	double bandwidth, price;
+	/* bytes that the disks of a machine can hold, and hold; only of topology domains */
+	double capacity, used;
+	/*
+	 * What a machine carries at peak: an amount, or a share of what it can carry, 0.6 for "60%".
+	 * `max_load` is what it can carry, in the unit that the file uses for all loads.
+	 */
+	double load, load_share, max_load;
+};
+
+struct domain_attributes { domain_id domain; struct attributes attributes; };
+
+struct domain {
+	str_id name;
+	domain_id parent; /* the root is its own parent */
+	domain_id end;    /* one past the last descendant */
+	uint8_t level;    /* 0 for the root; level n has the name m->levels[n - 1] */
+	bool has_managed; /* a provider runs a replica here, on none of the machines that are listed */
+	struct src_pos pos;
+};
+
+struct shared {
+	str_id name, kind; /* kind is free text, and may be empty */
+	domain_id *members;
+	uint32_t nmembers;
+	/*
+	 * `effect: apart`, for a network: its failure separates each member from everything outside
+	 * that member, but no domain fails
+	 */
+	bool apart;
+	/* It has no members, and only stands for an external service, so that actions can name that. */
+	bool is_external;
+	uint32_t service; /* if it is external */
+	struct attributes attributes;
+	struct src_pos pos;
+};
+
+/* Network properties between two domains. Unset values come from `attributes`. */
+struct link {
+	domain_id a, b;
+	duration rtt;
+	double bandwidth, price;
+};
+
+/* Returns whether a level is a default one that the topology doesn't have. */
+static inline bool is_unused_level(const struct model *m, uint32_t level)
+{
+	return level != LEVEL_SHARED && m->default_levels && !m->level_count[level];
+}
+/*
+ * Returns the ancestor of d at that level, or d itself. Returns NO_DOMAIN if d is above the level.
+ */
+domain_id domain_at_level(const struct model *m, domain_id d, unsigned level);
+/* Returns the lowest level that has domains: without 'levels', it need not be the last one. */
+uint8_t lowest_level(const struct model *m);
+static inline bool has_children(const struct model *m, domain_id d)
+{
+	return m->domains[d].end > d + 1;
+}
+/* Returns whether a domain is down once all of its children are. */
+static inline bool goes_down_with_children(const struct model *m, domain_id d)
+{
+	return has_children(m, d) && !m->domains[d].has_managed;
+}
+static inline bool domain_contains(const struct model *m, domain_id outer, domain_id inner)
+{
+	return inner >= outer && inner < m->domains[outer].end;
+}
+/* Returns the attributes of a place. Unset ones of a topology domain come from its level. */
+struct attributes place_attributes(const struct model *m, place_id p);
+static inline bool place_is_external(const struct model *m, place_id p)
+{
+	return p >= m->ndomains && m->shared[p - m->ndomains].is_external;
+}
+/* Returns the members of a shared domain, or `p` itself for a domain of the topology. */
+const domain_id *place_domains(const struct model *m, const place_id *p, uint32_t *ret_n);
+/* Returns whether p is d, an ancestor of d, or a shared domain with such a member. */
+bool place_covers(const struct model *m, place_id p, domain_id d);
+
+#endif
