@@ -3,7 +3,7 @@
 TEST_LIB := $(B)/libtests.a
 TEST_OBJECTS := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/*.c tests/reference/*.c))
 programs = $(patsubst %.c,$(B)/%,$(sort $(wildcard $(1))))
-UNITS   := $(call programs,tests/unit/*/test_*.c) $(if $(NOTUI),,$(call programs,tests/term/test_*.c))
+UNITS   := $(call programs,$(shell find tests/unit -name 'test_*.c')) $(if $(NOTUI),,$(call programs,tests/term/test_*.c))
 units_named = $(foreach name,$(1),$(filter %/$(name),$(UNITS)))
 # These replace the malloc of glibc, or need /dev/full or large pipes.
 LINUX_UNITS := $(if $(MACOS),$(call units_named,test_out_of_memory test_memory_screen test_output_errors test_pipes))
@@ -13,8 +13,8 @@ LONGEST := $(call units_named,test_twin test_out_of_memory test_keys test_pipes 
 UNITS   := $(LONGEST) $(filter-out $(LONGEST),$(UNITS))
 # Each of these can be built as a program. To save links, `make test` joins most of them in one.
 # The others replace functions of the C library, or take arguments.
-ALONE   := $(call units_named,test_can_wait test_out_of_memory store/test_journal test_memory_screen \
-	engine/test_repair test_slow_domains)
+ALONE   := $(call units_named,test_can_wait test_out_of_memory journal/test_journal test_memory_screen \
+	repair/test_repair test_slow_domains)
 JOINED  := $(patsubst $(B)/tests/%,%,$(filter-out $(ALONE),$(UNITS)))
 JOINED_OBJECTS := $(JOINED:%=$(B)/tests/joined/%.o)
 UNIT_PROGRAMS  := $(B)/tests/all $(ALONE)

@@ -35,7 +35,7 @@ IDENTITY(ID_UNKNOWN_CODE, "there is no code %s")
 MESSAGE(MSG_ALWAYS_AN_ERROR, "%s is always an error")
 MESSAGE(MSG_NEGATED_PATTERN, "patterns can't begin with '!'")
 
-/* ---- exports ---- */
+/* ---- import ---- */
 
 MESSAGE(MSG_EXPORT_HAS_ERROR, "{file} has an error, and can be incomplete: {detail}")
 REWORDED(MSG_OTHER_EXPORT_KIND,
@@ -54,7 +54,7 @@ MESSAGE(MSG_ROW_DOES_NOT_FIT, "this row does not fit the headings of its table")
 MESSAGE(MSG_TABLE_WITHOUT_HEADINGS, "this table has no headings")
 MESSAGE(MSG_TABLE_CUT, "the table is not whole: rows of it are missing, or its end is")
 
-/* ---- exports/inventory ---- */
+/* ---- import/inventory ---- */
 
 MESSAGE(MSG_DISK_SIZE_UNREADABLE,
         "[size|sizes] of [a disk|disks] can't be read, and [is|are] skipped")
@@ -146,7 +146,7 @@ MESSAGE(MSG_UNLISTED_MEMBERS,
 MESSAGE(MSG_STATES_MISSING,
         "machines of %s that were down can count as up; this shows their states: %s")
 
-/* ---- exports/kinds ---- */
+/* ---- import/readers ---- */
 
 MESSAGE(MSG_CASSANDRA_CONSISTENCY_ASSUMED,
         "clients choose the consistency level: LOCAL_QUORUM is assumed; 'read_consistency' and "
@@ -538,7 +538,7 @@ MESSAGE(MSG_POSTGRES_HIDDEN, "{file} doesn't show whether commits wait for {mach
 MESSAGE(MSG_RABBITMQ_MISSING, "no output has the queues of the virtual host '{detail}'")
 MESSAGE(MSG_RABBITMQ_OTHERS, "no output shows which virtual hosts there are besides '{detail}'")
 
-/* ---- imports ---- */
+/* ---- import/placement ---- */
 
 MESSAGE(MSG_ONLY_SETTINGS, "the file has only settings")
 MESSAGE(MSG_ONLY_MACHINES,
@@ -905,7 +905,7 @@ MESSAGE(MSG_MANUAL_WITHOUT_STANDBY,
 MESSAGE(MSG_FIRST_POOL_WITHOUT_POOLS, "'first_pool' requires 'shard_outage: pools'")
 MESSAGE(MSG_FIRST_POOL_TOO_LARGE, "'first_pool' is more than the number of shards, %u")
 
-/* ---- manifests ---- */
+/* ---- kubernetes ---- */
 
 MESSAGE(MSG_BAD_SURVIVE_ANNOTATION, "'faultline/survive' is zone, node or none")
 MESSAGE(MSG_UNKNOWN_ANNOTATION,
@@ -971,7 +971,7 @@ MESSAGE(MSG_ONE_POD_ASSUMED, "'%s' is checked as if one pod were enough")
 MESSAGE(MSG_VARIABLE_DEFAULT, "'%s' is checked with the default of %s")
 MESSAGE(MSG_BAD_POD_COUNT, "the number of pods must be a whole number%s%s%s")
 
-/* ---- manifests/operators ---- */
+/* ---- kubernetes/operators ---- */
 
 MESSAGE(MSG_OPERATOR_IGNORES, "the operator of '%s' ignores '%s' unless that is enabled")
 IDENTITY(ID_TOPIC_WITHOUT_SPARE, "topic '%s' can't lose a broker")
@@ -980,17 +980,17 @@ MESSAGE(MSG_TOPIC_TOO_MANY_REPLICAS,
 MESSAGE(MSG_TOPIC_WITHOUT_BROKERS, "topic '%s' is not checked: its brokers are not in these files")
 MESSAGE(MSG_DEFAULT_PARITY, "'%s' is checked with the default parity, which this Secret can change")
 
-/* ---- query ---- */
+/* ---- sql/tables ---- */
 
 IDENTITY(ID_RULE_PROBLEM, "the rule '%s' %s%.*s%s")
 IDENTITY(ID_RULE_NOT_RUN,
          "the rule '%s'%s %s not asked: all rules of a file share a budget, and it is spent")
 
-/* ---- report/check ---- */
+/* ---- output/check ---- */
 
 MESSAGE(MSG_UNREADABLE_FILE, "cannot read '%s': %s")
 
-/* ---- rules ---- */
+/* ---- check ---- */
 
 IDENTITY(ID_IMPOSSIBLE_QUORUM,
          "'{shard %u}' can never satisfy %s'%s: {text %s}' with its %u voting replica%s")

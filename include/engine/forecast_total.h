@@ -1,11 +1,11 @@
 /*
  * forecast_total - how many shards or services a step damages in each way, and the one order of
- * failures. analysis/forecast.h has the forecast for each service.
+ * failures. analysis/whatif/forecast.h has the forecast for each service.
  */
 #ifndef ENGINE_FORECAST_TOTAL_H
 #define ENGINE_FORECAST_TOTAL_H
 
-#include "engine/condition.h"
+#include "engine/health.h"
 
 /* What a step newly does to a shard, from worst to least. A shard can count for several. */
 enum damage {

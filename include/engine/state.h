@@ -169,7 +169,8 @@ void list_marked_places(const struct state *s, place_list *ret);
 
 /*
  * The domains that answer later because of `slow`, or whose disks do, in the order of the actions.
- * A domain has one such mark, and is up. Outcomes don't depend on them: see analysis/latency.h.
+ * A domain has one such mark, and is up. Outcomes don't depend on them: see
+ * analysis/latency/latency.h.
  */
 struct slow_mark { place_id place; uint32_t late_ms; bool disk; };
 const struct slow_mark *state_slow_marks(const struct state *s, size_t *ret_n);

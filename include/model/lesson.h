@@ -38,7 +38,7 @@ struct lesson_step {
 	struct step *steps;        /* those of `first`, then those of `ask` or `do` */
 	uint32_t nsteps;
 	uint32_t nopening; /* steps that are taken when the slide appears: all but `ask` */
-	bool writes;       /* clients write after these: see analysis/ledger.h */
+	bool writes;       /* clients write after these: see analysis/lesson/ledger.h */
 	bool shows_plan;   /* for the recovery without what has failed */
 	/* LESSON_ASK asks them, or the usual ones if there are none; other steps show their answers */
 	struct slide_question *questions;

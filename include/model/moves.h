@@ -1,7 +1,8 @@
 /*
  * moves - proposed moves of replicas to other domains
  *
- * Shared by the search for moves, and by the code that writes them to a file (loader/rewrite.h).
+ * Shared by the search for moves, and by the code that writes them to a file
+ * (loader/rewrite/rewrite.h).
  */
 #ifndef MODEL_MOVES_H
 #define MODEL_MOVES_H

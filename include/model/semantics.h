@@ -146,7 +146,7 @@ enum unflushed {
 	UNFLUSHED_LEADER,  /* only in that of the leader, because its disk is copied */
 };
 
-/* How a system replaces the replicas of failed machines by itself: see engine/repair.h. */
+/* How a system replaces the replicas of failed machines by itself: see engine/repair/repair.h. */
 struct repair {
 	bool is_described;    /* false: nobody has said how the system does it */
 	bool happens;         /* false: a person replaces them */

@@ -4,8 +4,8 @@
 
 #include <stdbool.h>
 
-#include "ui/theme.h"
 #include "ui/ui.h"
+#include "ui/widget/theme.h"
 
 enum colour_choice { COLOUR_AUTO, COLOUR_NEVER, COLOUR_ALWAYS };
 

@@ -20,8 +20,8 @@
 #include "loader/preferences.h"
 #include "model/changed_model.h"
 #include "ui/editing.h"
-#include "ui/grid.h"
-#include "ui/theme.h"
+#include "ui/widget/grid.h"
+#include "ui/widget/theme.h"
 
 struct ui;
 struct ui_command;

@@ -20,7 +20,9 @@
  */
 void find_ignore_comments(const struct source *source, struct arena *arena,
                           ignore_comment_list *ret);
-/* Returns the first "faultline:ignore" in a text, which can have blanks before "ignore", or NULL. */
+/*
+ * Returns the first "faultline:ignore" in a text, which can have blanks before "ignore", or NULL.
+ */
 const char *find_ignore_marker(const char *text, size_t len);
 
 #endif

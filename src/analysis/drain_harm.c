@@ -1,6 +1,6 @@
 /* drain_harm - defines harm and headroom for one shard, for both `can` and `batches` */
 #include "analysis/drain_harm_p.h"
-#include "analysis/survive.h"
+#include "analysis/survive/survive.h"
 
 /* ---- harm ---- */
 

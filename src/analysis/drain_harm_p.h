@@ -3,7 +3,7 @@
 #define ANALYSIS_DRAIN_HARM_P_H
 
 #include "analysis/analysis_p.h"
-#include "analysis/maintenance.h"
+#include "analysis/can/maintenance.h"
 
 /* What a maintenance step does to a shard. */
 struct shard_step {

@@ -4,10 +4,10 @@
 
 #include <string.h>
 
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/options_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
 
 const struct option_row no_options[] = {OPTIONS_END};
 const char *const format_words[] = {"text", "json", NULL};

@@ -5,9 +5,9 @@
 #include <stdio.h>
 
 #include "cli/command_p.h"
-#include "cli/long_task_p.h"
 #include "cli/read_files_p.h"
-#include "imports/imported.h"
+#include "import/placement/imported.h"
+#include "io/long_task.h"
 #include "model/scenario.h"
 #include "systems/catalog.h"
 

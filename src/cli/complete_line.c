@@ -7,23 +7,23 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "base/timestamp.h"
+#include "check/rule_list.h"
 #include "cli/command_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/open_journal_p.h"
 #include "cli/options_p.h"
-#include "cli/pipes_p.h"
 #include "cli/read_files_p.h"
-#include "cli/shell_p.h"
-#include "exports/exports.h"
-#include "imports/imported.h"
+#include "import/exports.h"
+#include "import/placement/imported.h"
+#include "io/input_file.h"
 #include "loader/builtin_systems.h"
 #include "loader/load_quietly.h"
 #include "model/action_completion.h"
 #include "model/names.h"
-#include "rules/rule_list.h"
-#include "words/phrases.h"
+#include "output/words/phrases.h"
 
 #define TIMEOUT_SECONDS 5      /* seconds until completion gives up, because a user is waiting */
 #define MAX_SHOWN_IDS 50

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "cli/options_p.h"
-#include "cli/shell_p.h"
 
 /* Returns whether the variable has only valid options, without files, --help and --version. */
 static bool has_only_options(enum options_result result, const struct parsed_options *parsed,

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "report/answer_report.h"
+#include "output/print_document.h"
 
 /* Returns whether to use colors for `out`. */
 bool colour_wanted(int choice, FILE *out);

@@ -6,11 +6,11 @@
 #include <unistd.h>
 
 #include "cli/command_p.h"
-#include "cli/pipes_p.h"
-#include "exports/exports.h"
-#include "exports/setting_output.h"
+#include "import/exports.h"
+#include "import/setting_output.h"
+#include "io/input_file.h"
+#include "kubernetes/manifests.h"
 #include "loader/loader.h"
-#include "manifests/manifests.h"
 #include "model/actions.h"
 
 bool is_action_name(const char *word)

@@ -1,9 +1,9 @@
 /* idle_options - reports options that would have no effect, so that none is dropped silently */
 #include "cli/idle_options_p.h"
 
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
-#include "cli/shell_p.h"
+#include "base/shell_words.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
 
 /*
  * The options apply only with, or only without, one of the others. Lists are separated by spaces.

@@ -16,14 +16,14 @@
 #include "cli/commands/help_command_p.h"
 #include "cli/complete_line_p.h"
 #include "cli/environment_options_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/idle_options_p.h"
 #include "cli/options_p.h"
-#include "cli/pipes_p.h"
-#include "cli/text_output_p.h"
 #include "cli/unknown_word_p.h"
 #include "cli/version_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/input_file.h"
+#include "io/text_output.h"
 
 /* Parses options, those of the environment first. --help works even if they are invalid. */
 static enum options_result parse_all_options(struct invocation *in, struct parsed_options *parsed,

@@ -6,16 +6,16 @@
 #include <unistd.h>
 
 #include "base/path.h"
-#include "cli/check/repository_settings_p.h"
+#include "check/run/repository_settings.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
-#include "cli/pipes_p.h"
 #include "cli/read_files_p.h"
-#include "imports/from_manifests.h"
-#include "imports/imported.h"
-#include "report/diagnostics.h"
+#include "import/placement/from_manifests.h"
+#include "import/placement/imported.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/input_file.h"
+#include "output/check/diagnostics.h"
 
 /* Returns whether the text is like 3x3, with any numbers. */
 static bool is_size(const char *text)

@@ -10,7 +10,7 @@
 #include "cli/command_p.h"
 #include "cli/options_p.h"
 #include "cli/read_files_p.h"
-#include "imports/imported.h"
+#include "import/placement/imported.h"
 
 #define NODES_ROW OPTION_ROW(0, "nodes", OPTION_TEXT, nodes, .argument = "NODES", \
 	.help = "for Kubernetes manifests: nodes as ZONESxNODES, or a file from 'kubectl get nodes -o " \

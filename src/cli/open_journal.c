@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
+#include "io/error_messages.h"
 
 char *user_file_path(const char *variable, const char *usual, const char *name)
 {

@@ -3,10 +3,10 @@
 #define CLI_OPEN_JOURNAL_P_H
 
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
-#include "store/journal.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "sql/journal/journal.h"
 
 #define JOURNAL_ROWS \
 	OPTION_ROW(0, "journal", OPTION_TEXT, journal, .argument = "FILE", \

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/duration.h"
-#include "cli/shell_p.h"
+#include "base/shell_words.h"
 
 /* The options of a command are a table, which is used for parsing, suggestions and help. */
 

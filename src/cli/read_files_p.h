@@ -5,8 +5,8 @@
 #define CLI_READ_FILES_P_H
 
 #include "cli/command_p.h"
-#include "imports/from_exports.h"
-#include "imports/imported.h"
+#include "import/placement/from_exports.h"
+#include "import/placement/imported.h"
 #include "loader/loader.h"
 
 /* The files of a placement, or the exports of a cluster. "-" is standard input. */

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "cli/check/repository_settings_p.h"
-#include "model/doubts.h"
+#include "check/run/repository_settings.h"
 #include "model/model.h"
+#include "model/unknowns.h"
 
 static bool may_stop(const workload_setting_list *settings, const char *workload)
 {

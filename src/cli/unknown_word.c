@@ -3,12 +3,12 @@
 
 #include <string.h>
 
+#include "base/shell_words.h"
 #include "cli/command_p.h"
 #include "cli/commands/help_command_p.h"
-#include "cli/error_messages_p.h"
 #include "cli/file_arguments_p.h"
-#include "cli/pipes_p.h"
-#include "cli/shell_p.h"
+#include "io/error_messages.h"
+#include "io/input_file.h"
 
 /* FILE in a line is replaced with the file that the user named. */
 static const struct { const char *words, *line;

@@ -217,7 +217,7 @@ void state_end(struct state *s, enum effect *effects);
 /* Returns a copy without history, for trial steps. */
 struct state *copy_for_trial(const struct state *from);
 
-/* ---- troubled.c ---- */
+/* ---- disrupted_shards.c ---- */
 
 /*
  * Shards are calm if they accept writes and reads without a pause, no replica waits or is stopped,

@@ -1,7 +1,7 @@
 /* step_input - collects the input of a step for a shard: faults, partitions and dependencies */
 #include <string.h>
 
-#include "engine/limits_p.h"
+#include "engine/dependencies/limits_p.h"
 #include "engine/state_p.h"
 #include "model/service.h"
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/messages.h"
-#include "exports/exports.h"
+#include "import/exports.h"
 #include "loader/loader.h"
 #include "yaml/errors.h"
 

@@ -13,10 +13,10 @@
 #include "base/mem.h"
 #include "base/ranges.h"
 #include "base/strbuf.h"
-#include "exports/stops.h"
-#include "loader/doubts_p.h"
+#include "import/inventory/stops.h"
 #include "loader/loader.h"
 #include "loader/settings.h"
+#include "loader/unknowns_p.h"
 #include "model/build.h"
 #include "model/service.h"
 #include "systems/pod_signs.h"
@@ -472,7 +472,10 @@ bool list_more(struct loader *l);
 struct scalar take_text(struct loader *l, const char *expected);
 /* The same where the caller accepts other shapes, too. */
 struct scalar take_text_or(struct loader *l, const char *expected, unsigned shapes);
-/* Appends the valid texts of a list, or a single one. `expected` describes it: "the path of a file". */
+/*
+ * Appends the valid texts of a list, or a single one. `expected` describes it: "the path of a
+ * file".
+ */
 void take_texts(struct loader *l, setting_list *ret, const char *expected);
 /* Reports an invalid name. `what` is its kind, such as "domain". */
 bool check_name(struct loader *l, const char *what, const char *name, size_t len,
@@ -627,7 +630,7 @@ void read_lesson(struct loader *l);
 /* Comes before the sections with actions, which accept these names. */
 void read_former_names(struct loader *l);
 
-/* ---- exercise_section.c ---- */
+/* ---- exercise.c ---- */
 
 void read_exercise(struct loader *l);
 

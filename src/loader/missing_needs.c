@@ -413,7 +413,7 @@ static bool lacks_premise(struct loader *l, const struct service *s, const struc
 {
 	if (p->copies.text)
 		return s->usual_copies.n;
-	if (has_usual_values(p)) /* value_doubts.c raises these */
+	if (has_usual_values(p)) /* unknown_values.c raises these */
 		return false;
 	if (p->instead.text)
 		return is_open(l, s, system, p);

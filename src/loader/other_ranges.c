@@ -4,7 +4,9 @@
 
 #define DIGITS "0123456789"
 
-/* Adds "(1..4)" for a text that begins with "[1-4]", "[1:4]" or "{1..4}". Returns its length, or 0. */
+/*
+ * Adds "(1..4)" for a text that begins with "[1-4]", "[1:4]" or "{1..4}". Returns its length, or 0.
+ */
 static size_t add_range(struct strbuf *sb, const char *text)
 {
 	if (*text != '[' && *text != '{')

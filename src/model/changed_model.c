@@ -7,8 +7,8 @@
  */
 #include "model/changed_model.h"
 
-#include "model/doubts.h"
 #include "model/service.h"
+#include "model/unknowns.h"
 
 #define LARGE_TEXT ((size_t)32 << 10)
 

@@ -12,7 +12,7 @@ comparisons=$here/compared.yaml
 ambiguous=$here/ambiguous.yaml
 zone_options=$here/zone_options.yaml
 example=$here/../../topologies/example.yaml
-exports=$here/../exports
+import=$here/../import
 
 # Prints the bytes of a file as elements of an array initializer. The od of macOS pads its lines.
 bytes() {
@@ -46,7 +46,7 @@ numbered() {
 }
 
 {
-	printf '/* Made by embed.sh: do not edit. */\n#include "exports/kind_texts_p.h"\n#include "loader/builtin_systems.h"\n\n'
+	printf '/* Made by embed.sh: do not edit. */\n#include "import/kind_texts_p.h"\n#include "loader/builtin_systems.h"\n\n'
 	n=0
 	rows=
 	for file in "$here"/*.yaml; do
@@ -69,9 +69,9 @@ numbered() {
 	printf 'const struct embedded embedded_shop = %s;\n\n' "$(entry '<shop>' shop)"
 	array example "$example"
 	printf 'const struct embedded embedded_example = %s;\n\n' "$(entry '<example>' example)"
-	awk -f "$exports/kinds.awk" "$exports/failures.yaml" "$exports"/kinds/*.yaml >"$out.kinds"
+	awk -f "$import/kinds.awk" "$import/failures.yaml" "$import"/readers/*.yaml >"$out.kinds"
 	texts known_failures "$(grep '"failures/' "$out.kinds")"
-	texts kind_texts "$(grep '"kinds/' "$out.kinds" | sort -t '"' -k 2,2)"
+	texts kind_texts "$(grep '"readers/' "$out.kinds" | sort -t '"' -k 2,2)"
 	rm "$out.kinds"
 	array file_schema "$here/../loader/file.schema.json"
 	array settings_schema "$here/../loader/settings.schema.json"

@@ -8,7 +8,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "ui/screen_recording.h"
+#include "ui/widget/screen_recording.h"
 
 struct projector {
 	int fd;        /* -1 after the terminal was closed */

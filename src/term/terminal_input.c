@@ -160,7 +160,9 @@ static int32_t control_key(const struct control_sequence *c, unsigned more)
 	}
 	if (c->final >= 'a' && c->final <= 'd' && !c->n) /* rxvt with Shift, or with Ctrl after ESC O */
 		return named_key((char)(c->final - 'a' + 'A'), 0, SHIFT);
-	/* modifiers are the second parameter in xterm ("1;5D"), or the only one in old versions ("5D") */
+	/*
+	 * modifiers are the second parameter in xterm ("1;5D"), or the only one in old versions ("5D")
+	 */
 	return named_key(c->final, 0, c->n > 1 ? modifiers : more | modifiers_of(c, 0));
 }
 
@@ -223,8 +225,8 @@ static void end_string(struct terminal_input *in, size_t len)
 	if (!at || strncmp(in->sequence, answer, strlen(answer)) != 0)
 		return;
 	/*
-	 * "rgb:ffff/0000/8080": fractions of their maximum, with any number of digits. Uses the relative
-	 * luminance of ITU-R BT.709.
+	 * "rgb:ffff/0000/8080": fractions of their maximum, with any number of digits. Uses the
+	 * relative luminance of ITU-R BT.709.
 	 */
 	static const double weights[] = {0.2126, 0.7152, 0.0722};
 	double luminance = 0;

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "ui/core/ui_actions_p.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/view_p.h"
 
 /* ---- moving the selection ---- */

@@ -6,7 +6,7 @@
 #include "model/names.h"
 #include "ui/core/ui_actions_p.h"
 #include "ui/ui_p.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/view_p.h"
 
 /* ---- which keys ---- */

@@ -5,10 +5,10 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "ui/view/hand_view_p.h"
-#include "words/phrases.h"
-#include "words/state_words.h"
-#include "words/vocabulary.h"
+#include "output/words/phrases.h"
+#include "output/words/state_words.h"
+#include "output/words/vocabulary.h"
+#include "ui/view/edit/edit_p.h"
 
 #define MOST_NAMED_CAUSES 3
 

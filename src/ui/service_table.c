@@ -8,9 +8,9 @@
 #include "base/text.h"
 #include "model/names.h"
 #include "model/shown_services.h"
-#include "ui/view/condition_cells_p.h"
+#include "output/words/forecast_words.h"
+#include "ui/view/health_cells_p.h"
 #include "ui/view/view_p.h"
-#include "words/forecast_words.h"
 
 struct row {
 	uint32_t service;

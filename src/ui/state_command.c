@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "model/scenario.h"
-#include "report/explorations.h"
+#include "output/log/log_report.h"
+#include "output/words/load_words.h"
 #include "ui/view/view_p.h"
-#include "words/load_words.h"
 
 static void add_steps(struct strbuf *sb, const struct ui *ui)
 {

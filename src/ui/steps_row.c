@@ -5,7 +5,7 @@
 
 #include "base/prose.h"
 #include "base/text.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/view_p.h"
 
 /* ---- the message ---- */

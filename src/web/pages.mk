@@ -1,8 +1,14 @@
 # The page of `faultline share` and the playground. Both contain the explorer, compiled for WebAssembly.
 
 # The directories of src in both pages, and the ones that the playground adds to read files
-PAGE_DIRS := base model engine analysis words rules adviser ui web
-PLAY_DIRS := yaml systems pods loader exports manifests imports
+PAGE_DIRS := base model engine analysis output/document output/words check advice ui web
+PLAY_DIRS := yaml systems loader import kubernetes
+# Their subdirectories that only the command line uses
+NATIVE_DIRS := analysis/diff check/run kubernetes/kustomize web/share
+browser_sources = $(filter-out $(call sources_in,$(NATIVE_DIRS)),$(filter $(call sources_in,$(1)),$(SOURCES)))
+# The output of commands that the explorer also shows
+PAGE_OUTPUT := columns.c batches/batches_text.c can/harm_words.c lesson/ledger_words.c lesson/question_words.c \
+	log/log_report.c revive/plan_text.c revive/procedure_lines.c suggest/suggest_obstacles.c suggest/suggest_words.c
 
 .PHONY: page play
 page: ## install missing packages, and build with the page of `faultline share`
@@ -17,9 +23,9 @@ play: ## install missing packages, and build the playground: build/play.html
 # `make page` builds the page of `faultline share`, once for all modes, and so does `make install`
 # if its tools are there. Other targets link it while its sources stay the same. PAGE is the
 # checksum of these, or empty: then `share` says to run `make page`.
-PAGE_SOURCES := $(filter-out %/platform.c %/descriptor.c %/sha256.c %/characters.c %/sandboxed_child.c %/process.c %/ui_preferences.c %/no_page.c, \
-	$(filter $(call sources_in,$(PAGE_DIRS)),$(SOURCES)) \
-	$(addprefix src/report/,explorations.c columns.c) $(wildcard src/web/page/*.c))
+PAGE_SOURCES := $(filter-out %/platform.c %/descriptor.c %/sha256.c %/characters.c %/sandbox.c %/process.c %/ui_preferences.c %/no_page.c, \
+	$(call browser_sources,$(PAGE_DIRS)) \
+	$(addprefix src/output/,$(PAGE_OUTPUT)) $(wildcard src/web/page/*.c))
 PAGE_COMPILE = clang --target=wasm32-wasi -std=c11 $(WARN) -Oz -DNDEBUG -D_GNU_SOURCE -D_WASI_EMULATED_MMAN \
 	-include src/web/page/wasi.h -Iinclude -Isrc -Ibuild/libyaml/include
 PAGE_LINK = clang --target=wasm32-wasi -mexec-model=reactor -lwasi-emulated-mman \
@@ -42,8 +48,8 @@ $(B)/page.o: $(B)/PAGE $(B)/COMPILE
 # `make play` builds the playground, which can also read files. The source of libyaml comes from the
 # distribution, and is compiled for WebAssembly, too.
 YAML_SOURCES := $(addprefix build/libyaml/src/,api.c reader.c scanner.c parser.c)
-PLAY_SOURCES := $(PAGE_SOURCES) $(filter $(call sources_in,$(PLAY_DIRS)),$(SOURCES)) \
-	$(addprefix src/report/,json.c reassignment.c check/diagnostics.c) \
+PLAY_SOURCES := $(PAGE_SOURCES) $(call browser_sources,$(PLAY_DIRS)) \
+	$(addprefix src/output/,json.c suggest/reassignment.c check/diagnostics.c) \
 	$(filter-out %/characters.c,$(wildcard src/web/play/*.c)) $(B)/embedded.c $(YAML_SOURCES)
 PLAY_PARTS := src/web/play/play.html src/web/page/page.css $(wildcard src/web/play/*.css) \
 	src/web/page/notices.txt build/libyaml/notice.txt \

@@ -22,19 +22,19 @@
 #include <unistd.h>
 #include <utmp.h>
 
-#include "adviser/adviser.h"
-#include "analysis/latency.h"
-#include "analysis/odds.h"
-#include "analysis/traffic.h"
-#include "analysis/worst.h"
+#include "advice/adviser.h"
+#include "analysis/latency/latency.h"
+#include "analysis/odds/odds.h"
+#include "analysis/traffic/traffic.h"
+#include "analysis/worst/worst.h"
 #include "base/platform.h"
 #include "base/strbuf.h"
+#include "check/rule_list.h"
 #include "engine/state.h"
 #include "loader/loader.h"
-#include "loader/rewrite.h"
+#include "loader/rewrite/rewrite.h"
 #include "measure.h"
-#include "query/query.h"
-#include "rules/rule_list.h"
+#include "sql/tables/query.h"
 
 enum { MAX_RUNS = 25, REPEATS = 9, MAX_FIGURES = 9 };
 

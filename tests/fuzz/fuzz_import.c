@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "exports/exports.h"
-#include "imports/write_placement.h"
+#include "import/exports.h"
+#include "import/placement/write_placement.h"
 #include "loader/loader.h"
 #include "model/model.h"
 

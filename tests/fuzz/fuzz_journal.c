@@ -15,8 +15,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "store/db_p.h"
-#include "store/journal_p.h"
+#include "sql/db_p.h"
+#include "sql/journal/journal_p.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -2,7 +2,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "manifests/manifests.h"
+#include "kubernetes/manifests.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -11,7 +11,7 @@
 
 #include "base/diag.h"
 #include "loader/loader.h"
-#include "query/query.h"
+#include "sql/tables/query.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

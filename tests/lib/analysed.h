@@ -12,7 +12,7 @@
 #ifndef TESTS_ANALYSED_H
 #define TESTS_ANALYSED_H
 
-#include "analysis/survive.h"
+#include "analysis/survive/survive.h"
 #include "lib/randoms.h"
 
 struct analysed {

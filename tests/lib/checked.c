@@ -2,12 +2,12 @@
 
 #include <string.h>
 
-#include "adviser/adviser.h"
+#include "advice/adviser.h"
+#include "check/rule_list.h"
+#include "check/suppress.h"
 #include "loader/loader.h"
-#include "loader/rewrite.h"
-#include "query/query.h"
-#include "rules/rule_list.h"
-#include "rules/suppress.h"
+#include "loader/rewrite/rewrite.h"
+#include "sql/tables/query.h"
 #include "yaml/ignore_comments.h"
 
 /* ---- files from pieces ---- */

@@ -8,7 +8,7 @@
 #define TESTS_DUEL_H
 
 #include "base/strbuf.h"
-#include "engine/repair.h"
+#include "engine/repair/repair.h"
 #include "model/actions.h"
 #include "model/scenario.h"
 #include "model/service.h"

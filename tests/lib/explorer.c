@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "model/names.h"

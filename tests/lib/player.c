@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "analysis/survive.h"
+#include "analysis/survive/survive.h"
 #include "base/mem.h"
 #include "engine/state.h"
 #include "reference/twin.h"

@@ -12,7 +12,7 @@
 #define TESTS_PLAYER_H
 
 #include "engine/outcome.h"
-#include "engine/repair.h"
+#include "engine/repair/repair.h"
 #include "model/scenario.h"
 #include "model/service.h"
 #include "model/topology.h"

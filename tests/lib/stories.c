@@ -7,9 +7,9 @@
 
 #include <cmocka.h>
 
+#include "check/rule_list.h"
 #include "lib/given.h"
 #include "model/names.h"
-#include "rules/rule_list.h"
 #include "yaml/source.h"
 
 /* ---- files ---- */

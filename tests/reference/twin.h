@@ -19,7 +19,7 @@
 #include <stdint.h>
 
 #include "engine/outcome.h"
-#include "engine/repair.h"
+#include "engine/repair/repair.h"
 #include "model/scenario.h"
 #include "model/service.h"
 #include "model/topology.h"
@@ -52,7 +52,7 @@ uint64_t twin_used(const struct twin *t, domain_id d); /* the bytes on a machine
  * `stale`, and data if it isn't `safe`.
  */
 bool twin_broken(const struct outcome *o, enum target target);
-/* Returns the same as analysis/survive.h, but tries every set of domains of the level. */
+/* Returns the same as analysis/survive/survive.h, but tries every set of domains of the level. */
 int32_t twin_tolerance(const struct model *m, uint32_t service, enum target target, unsigned level);
 
 #endif

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "reference/twin_p.h"
 #include "model/quorums.h"
+#include "reference/twin_p.h"
 
 static struct member_list listed_members(const struct snapshot *w, uint32_t shard)
 {

@@ -7,8 +7,8 @@
 
 #include "base/mem.h"
 #include "engine/outcome.h"
-#include "engine/repair.h"
-#include "engine/trouble.h"
+#include "engine/repair/repair.h"
+#include "engine/shard_flags.h"
 #include "model/scenario.h"
 #include "model/service.h"
 #include "model/topology.h"

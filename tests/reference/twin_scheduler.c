@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/table.h"
 #include "base/mem.h"
+#include "base/table.h"
 
 /* ---- plans ---- */
 

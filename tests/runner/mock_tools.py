@@ -43,7 +43,7 @@ def default_replies() -> list[Reply]:
 @functools.cache
 def tools_with_paths() -> list[str]:
     """Returns the tools that `connect` also looks for outside of PATH. A script hides the real ones."""
-    tools = [tool for path in (TOP / "src/exports/kinds").glob("*.yaml")
+    tools = [tool for path in (TOP / "src/import/readers").glob("*.yaml")
              for tool in re.findall(r"(?m)^  ([\w.-]+): (?:[\w.-]+ )*/", path.read_text(encoding="utf-8"))]
     assert tools, "the descriptions of the importers have moved"
     return tools

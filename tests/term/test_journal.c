@@ -17,7 +17,7 @@
 
 #include "base/mem.h"
 #include "lib/harness.h"
-#include "store/journal.h"
+#include "sql/journal/journal.h"
 
 #define PATIENCE 5000 /* in milliseconds */
 

@@ -16,7 +16,7 @@
 
 #include <cmocka.h>
 
-#include "cli/long_task_p.h"
+#include "io/long_task.h"
 #include "lib/harness.h"
 
 #define PATIENCE 60000 /* in milliseconds; all commands need at least a second */

@@ -555,7 +555,7 @@ def part_sources() -> Iterator[str]:
 
 def live_sources() -> Iterator[Tuple[str, Dict[str, str]]]:
     for kind in re.findall(r"^  (\S+) +.+$", run("import"), flags=re.M):
-        with open(f"src/exports/kinds/{kind}.yaml", encoding="utf-8") as file:
+        with open(f"src/import/readers/{kind}.yaml", encoding="utf-8") as file:
             text = file.read()
         verified = "".join(re.findall(r"^verifies:\n((?:  .*\n)+)", text, flags=re.M))
         yield kind, dict(re.findall(r"^(trusts|timeout): (.*)", text, flags=re.M) + re.findall(r'(\w+): "?([^"\n]*)', verified))

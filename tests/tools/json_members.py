@@ -1,5 +1,5 @@
 """
-The members of JSON output, from documents that the program writes, and from the keys in src/report.
+The members of JSON output, from documents that the program writes, and from the keys in src/output.
 
 members(PROGRAM, COMMAND) yields the names of members that mean the same, and their types.
 """
@@ -19,17 +19,29 @@ from runner.command_test import CommandTest, arguments_of, run_step
 from runner.program import Skip
 from runner.suite import find_tests, sandbox
 
-# The files in src/report that write the JSON of each command. `now` is an object that several commands have.
-WRITERS = {"batches": "batches_report.c returns_report.c", "can": "can/can_json.c answer_report.c returns_report.c",
-           "compare": "compare.c", "cuts": "cuts.c",
-           "check": "check/check_json.c check/tolerances.c check/diagnostics.c",
-           "diff": "diff/diff_json.c common_parts.c", "import": "../imports/write_placement.c",
-           "lesson": "../course/grade_report.c",
-           "latency": "latency_report.c", "log": "explorations.c", "now": "export_status.c",
-           "odds": "odds_report.c loss_report.c common_parts.c", "revive": "revive_report.c", "rules": "rules_report.c",
-           "sql": "sql_rows.c", "suggest": "suggest_report.c common_parts.c",
-           "traffic": "traffic_report.c common_parts.c", "trend": "trend.c",
-           "whatif": "whatif/steps_json.c whatif/against.c", "worst": "worst_report.c"}
+# The files in src/output that write the JSON of each command. `now` is an object that several commands have.
+WRITERS = {
+    "batches": "batches/batches_report.c returns_json.c",
+    "can": "can/can_json.c print_document.c returns_json.c",
+    "compare": "compare/compare_report.c",
+    "cuts": "cuts/cuts_report.c",
+    "check": "check/check_json.c check/tolerances.c check/diagnostics.c",
+    "diff": "diff/diff_json.c common_parts.c",
+    "import": "../import/placement/write_placement.c",
+    "lesson": "../exercises/grade_report.c",
+    "latency": "latency/latency_report.c",
+    "log": "log/log_report.c",
+    "now": "export_status.c",
+    "odds": "odds/odds_report.c odds/loss_report.c common_parts.c",
+    "revive": "revive/revive_report.c",
+    "rules": "rules/rules_report.c",
+    "sql": "sql/sql_report.c",
+    "suggest": "suggest/suggest_report.c common_parts.c",
+    "traffic": "traffic/traffic_report.c common_parts.c",
+    "trend": "trend/trend_report.c",
+    "whatif": "whatif/whatif_json.c whatif/against.c",
+    "worst": "worst/worst_report.c",
+}
 
 # Commands whose documents are not in tests/cli, because they contain times, or because no case needed them.
 FILES = ["tests/fixtures/exports-as-files/topics.txt", "tests/fixtures/exports-as-files/brokers.txt"]
@@ -158,7 +170,7 @@ def keys_in_code(command: str) -> Iterable[str]:
     """Returns the keys that the code can write for a command, also in cases that no example has."""
     keys: List[str] = []
     for name in WRITERS[command].split():
-        with open(root + "/src/report/" + name) as file:
+        with open(root + "/src/output/" + name) as file:
             text = file.read()
         for call in re.findall(r'\bjson_\w+\([^;"]*, ("[^;]*);', text):
             keys += re.findall(r'(?<![$\'\w])(\w+): ', call) or re.findall(r'^"(\w+)"', call)

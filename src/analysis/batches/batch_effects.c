@@ -1,7 +1,7 @@
 /* batch_effects - finds what pauses during a batch, and what has the least headroom */
 #include <string.h>
 
-#include "analysis/batches.h"
+#include "analysis/batches/batches.h"
 #include "analysis/batches/batches_p.h"
 
 /* ---- pauses ---- */

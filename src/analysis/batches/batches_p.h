@@ -9,8 +9,8 @@
 #define ANALYSIS_BATCHES_BATCHES_P_H
 
 #include "analysis/analysis_p.h"
-#include "analysis/batches.h"
-#include "analysis/maintenance_p.h"
+#include "analysis/batches/batches.h"
+#include "analysis/can/maintenance_p.h"
 #include "model/replica_index.h"
 
 /* Votes, domains or replicas with data: how many are left, and how many are needed. */

@@ -1,5 +1,5 @@
 /* client_latency - adds the way from the client to the time of a request */
-#include "analysis/client_latency.h"
+#include "analysis/latency/client_latency.h"
 
 #include "analysis/latency/latency_p.h"
 

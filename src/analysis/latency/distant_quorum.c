@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 
 /* ---- single failures that make writes much slower ---- */
 

@@ -1,5 +1,5 @@
 /* inner_latency - gives services the round trips of their parts */
-#include "analysis/inner_latency.h"
+#include "analysis/latency/inner_latency.h"
 
 /* A part has a shard for each replica or region. Returns the one where a request starts. */
 static uint32_t find_inner_shard(const struct model *m, const struct service *part, domain_id from)

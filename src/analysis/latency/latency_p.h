@@ -3,7 +3,7 @@
 #define ANALYSIS_LATENCY_LATENCY_P_H
 
 #include "analysis/analysis_p.h"
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 
 /* The reply of a replica, and when it arrives. */
 struct reply { duration after; uint16_t replica; };

@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 #include "analysis/latency/latency_p.h"
-#include "analysis/round_trips.h"
+#include "analysis/latency/round_trips.h"
 #include "model/level_names.h"
 
 /*

@@ -1,5 +1,5 @@
 /* slow_domains - computes how much longer writes take because of slow domains */
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 #include "analysis/latency/latency_p.h"
 
 /* ---- how much longer writes take because of slow domains ---- */

@@ -1,7 +1,7 @@
 /* worst_slow_domains - finds the domains that delay the most writes if they are slow */
 #include <string.h>
 
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 #include "analysis/latency/latency_p.h"
 
 struct slow_search {

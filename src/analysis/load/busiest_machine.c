@@ -1,5 +1,5 @@
 /* busiest_machine - selects the machines and services that a report of load names */
-#include "analysis/load.h"
+#include "analysis/load/load.h"
 #include "base/bisect.h"
 
 domain_id busiest_machine(const struct model *m, const struct machine_load *machines)

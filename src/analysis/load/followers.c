@@ -1,6 +1,6 @@
 /*
  * followers - the order of followers that keeps machines from carrying too much after a failure:
- * see analysis/load.h
+ * see analysis/load/load.h
  *
  * The busiest machine of all required failures comes first. Of all changes that relieve it, the
  * best one has the lowest load where it adds some. A change that only moves the problem is not

@@ -9,7 +9,7 @@
 #ifndef ANALYSIS_LOAD_P_H
 #define ANALYSIS_LOAD_P_H
 
-#include "analysis/load.h"
+#include "analysis/load/load.h"
 
 /* Who serves the clients of a shard after a transition: indices of replicas in listed order. */
 struct servers {

@@ -1,5 +1,5 @@
-/* failover_time - adds up the pauses of each shard in a year: see analysis/failover_time.h */
-#include "analysis/failover_time.h"
+/* failover_time - adds up the pauses of each shard in a year: see analysis/odds/failover_time.h */
+#include "analysis/odds/failover_time.h"
 
 #include "analysis/odds/odds_p.h"
 #include "engine/stand_ins.h"

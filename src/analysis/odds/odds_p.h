@@ -13,7 +13,7 @@
 #define ANALYSIS_ODDS_ODDS_P_H
 
 #include "analysis/analysis_p.h"
-#include "analysis/odds.h"
+#include "analysis/odds/odds.h"
 #include "base/random.h"
 
 /*
@@ -247,7 +247,7 @@ void simulate_shard(struct odds *o, uint32_t service, uint32_t shard, struct sha
 
 /*
  * Evaluates all sets of failed locations, including those of dependencies, and adds up the
- * probabilities of the sets that break something. tests/unit/analysis/test_odds.c compares the
+ * probabilities of the sets that break something. tests/unit/analysis/odds/test_odds.c compares the
  * results with all sets of places that may fail, each killed in a state.
  */
 

@@ -2,7 +2,7 @@
 #ifndef ANALYSIS_REASONS_REASONS_P_H
 #define ANALYSIS_REASONS_REASONS_P_H
 
-#include "analysis/reasons.h"
+#include "analysis/reasons/reasons.h"
 #include "model/service.h"
 
 static inline const struct semantics *semantics_of(const struct shard_why *why)

@@ -1,5 +1,5 @@
 /* homes - lists and ranks the machines that one replica can go to */
-#include "analysis/homes.h"
+#include "analysis/suggest/homes.h"
 
 #include "analysis/suggest/suggest_p.h"
 #include "model/machines.h"

@@ -1,5 +1,5 @@
 /* latency_change - computes how moves change the latency of writes */
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 #include "analysis/suggest/suggest_p.h"
 
 static void add_latency_change(struct suggestions *s, uint32_t service, struct write_latency before,

@@ -4,12 +4,12 @@
  * A service on its own is evaluated once for each placement class. With dependencies, each failure
  * is a step of a state. If there are too many shards for that, the searches of `survive` stand in.
  */
-#include "analysis/level_harm.h"
+#include "analysis/survive/level_harm.h"
 
 #include "analysis/analysis_p.h"
-#include "analysis/needs.h"
-#include "analysis/situation.h"
+#include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
+#include "analysis/whatif/shard_snapshot.h"
 
 /* In the unit of cost_of_simulation(): for all services together, and for any further one. */
 enum { SIMULATION_ALLOWANCE = 200000, CHEAP_SIMULATION = 2000 };

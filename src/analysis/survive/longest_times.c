@@ -1,6 +1,6 @@
 /* longest_times - finds the longest RPO and RTO in the failures of a requirement */
 #include "analysis/analysis_p.h"
-#include "analysis/needs.h"
+#include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
 struct longest_query { struct arena *arena; struct longest *rpo, *rto; };

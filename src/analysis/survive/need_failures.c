@@ -1,6 +1,6 @@
 /* need_failures - searches for failures that stop a shard through a dependency */
 #include "analysis/analysis_p.h"
-#include "analysis/needs.h"
+#include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
 #define MAX_FAILED 2048u /* failures; each is a recursion */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
-#include "analysis/needs.h"
+#include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
 #define MAX_NEEDED_CLASSES 256u /* limit for a dependency */

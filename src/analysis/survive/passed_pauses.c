@@ -5,7 +5,7 @@
  * happens after the failures that are the worst for that service.
  */
 #include "analysis/analysis_p.h"
-#include "analysis/needs.h"
+#include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
 static struct needed_pause find_own_pause(struct analysis *a, uint32_t service,

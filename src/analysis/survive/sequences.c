@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
-#include "analysis/needs.h"
+#include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
 /* ---- requirements that need a simulation ---- */

@@ -1,12 +1,12 @@
 /*
  * survive - evaluates whether a placement class survives a failure, and finds a counterexample if
- * not: see analysis/survive.h
+ * not: see analysis/survive/survive.h
  *
  * It tries all sets of domains that the failure can include, in their levels and steps. Of several
  * equivalent sets, it tries only one. Dependencies stay as they are at the start.
  *
- * tests/unit/analysis/test_survive.c compares the results with all sets of domains, each killed in
- * a state.
+ * tests/unit/analysis/survive/test_survive.c compares the results with all sets of domains, each
+ * killed in a state.
  */
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #include <math.h>
 
 #include "analysis/analysis_p.h"
-#include "analysis/traffic.h"
+#include "analysis/traffic/traffic.h"
 #include "analysis/traffic/traffic_p.h"
 
 /* ---- how one failure changes the traffic on links ---- */

@@ -10,7 +10,7 @@
 #define ANALYSIS_TRAFFIC_TRAFFIC_P_H
 
 #include "analysis/analysis_p.h"
-#include "analysis/traffic.h"
+#include "analysis/traffic/traffic.h"
 
 /* What a replica receives. */
 enum hop_kind {

@@ -2,8 +2,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/survive.h"
-#include "analysis/worst.h"
+#include "analysis/survive/survive.h"
+#include "analysis/worst/worst.h"
 
 struct busiest_search {
 	const struct model *m;

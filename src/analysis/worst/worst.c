@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
-#include "analysis/worst.h"
+#include "analysis/worst/worst.h"
 #include "analysis/worst/worst_p.h"
 
 /* ---- the best sets found so far ---- */

@@ -4,7 +4,7 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/symmetry_p.h"
-#include "analysis/worst.h"
+#include "analysis/worst/worst.h"
 
 /* The longest pause that the sets of a table have caused so far. */
 struct class_pause {

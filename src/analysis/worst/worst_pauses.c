@@ -1,7 +1,7 @@
 /* worst_pauses - confirms the longest pauses that a search has met */
 #include "analysis/analysis_p.h"
-#include "analysis/forecast.h"
-#include "analysis/worst.h"
+#include "analysis/whatif/forecast.h"
+#include "analysis/worst/worst.h"
 #include "engine/harm.h"
 
 #define MAX_REFUTED 100u /* pauses that turn out to be outages; each takes a forecast */

@@ -5,9 +5,9 @@
  * same dependency, so these are few. Each is then applied to a state.
  */
 #include "analysis/analysis_p.h"
-#include "analysis/needs.h"
-#include "analysis/situation.h"
-#include "analysis/worst.h"
+#include "analysis/survive/needs.h"
+#include "analysis/whatif/shard_snapshot.h"
+#include "analysis/worst/worst.h"
 #include "analysis/worst/worst_p.h"
 #include "engine/stand_ins.h"
 #include "model/names.h"

@@ -8,10 +8,10 @@
 #include "base/path.h"
 #include "base/sha256.h"
 #include "base/text.h"
-#include "cli/check/baseline_file_p.h"
+#include "check/run/baseline_file.h"
 #include "cli/check/placement_findings_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/pipes_p.h"
+#include "io/error_messages.h"
+#include "io/input_file.h"
 
 struct open_baseline {
 	const char *name;   /* its path, for messages too */

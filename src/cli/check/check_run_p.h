@@ -2,16 +2,16 @@
 #ifndef CLI_CHECK_CHECK_RUN_P_H
 #define CLI_CHECK_CHECK_RUN_P_H
 
+#include "check/run/repository_settings.h"
+#include "cli/check/affected_files_p.h"
 #include "cli/check/findings_output_p.h"
 #include "cli/check/manifest_check_p.h"
-#include "cli/check/repository_settings_p.h"
 #include "cli/command_p.h"
-#include "cli/git/affected_files_p.h"
 #include "cli/inputs_p.h"
-#include "cli/long_task_p.h"
 #include "cli/options_p.h"
-#include "imports/imported.h"
-#include "store/sql.h"
+#include "import/placement/imported.h"
+#include "io/long_task.h"
+#include "sql/sql.h"
 
 /* state of a run of `check` */
 struct check_run {

@@ -6,16 +6,16 @@
 #include <string.h>
 
 #include "base/path.h"
-#include "cli/check/repository_settings_p.h"
+#include "check/run/repository_settings.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
 #include "cli/options_p.h"
-#include "cli/output_file_p.h"
-#include "cli/progress_p.h"
-#include "cli/text_output_p.h"
 #include "cli/version_p.h"
-#include "report/format.h"
+#include "io/error_messages.h"
+#include "io/output_file.h"
+#include "io/progress.h"
+#include "io/text_output.h"
+#include "output/format.h"
 
 /* ---- which reports `check` writes to which files ---- */
 

@@ -3,10 +3,10 @@
 #define CLI_CHECK_FINDINGS_OUTPUT_P_H
 
 #include "cli/command_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
-#include "cli/output_file_p.h"
-#include "report/check.h"
+#include "io/exit_status.h"
+#include "io/output_file.h"
+#include "output/check/check_report.h"
 
 /*
  * Collects the reports that all --format options request. The command line overrides the

@@ -5,7 +5,7 @@
  */
 #include "base/text.h"
 #include "cli/check/manifest_check_p.h"
-#include "pods/labels.h"
+#include "kubernetes/pods/labels.h"
 
 /* A ConfigMap or a Secret. */
 struct value_source {

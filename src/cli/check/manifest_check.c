@@ -8,19 +8,19 @@
 
 #include "base/messages.h"
 #include "base/path.h"
-#include "cli/check/repository_settings_p.h"
+#include "base/shell_words.h"
+#include "check/run/repository_settings.h"
+#include "cli/check/file_version_p.h"
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
-#include "cli/git/file_version_p.h"
-#include "cli/git/git_p.h"
-#include "cli/git/removed_files_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/read_files_p.h"
-#include "cli/shell_p.h"
-#include "imports/from_manifests.h"
-#include "model/doubts.h"
+#include "git/git.h"
+#include "git/removed_files.h"
+#include "import/placement/from_manifests.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
 #include "model/model.h"
+#include "model/unknowns.h"
 
 /*
  * Manifests with the same nodes, and as their context those that may belong to the same cluster.

@@ -2,11 +2,11 @@
 #ifndef CLI_CHECK_MANIFEST_CHECK_P_H
 #define CLI_CHECK_MANIFEST_CHECK_P_H
 
-#include "cli/check/kustomizations_p.h"
-#include "cli/check/repository_settings_p.h"
+#include "check/run/repository_settings.h"
 #include "cli/command_p.h"
 #include "cli/manifest_nodes_p.h"
-#include "report/workloads_report.h"
+#include "kubernetes/kustomize/kustomizations.h"
+#include "output/check/workloads_report.h"
 
 /*
  * Kubernetes manifests of a run. Those with the same nodes are read and checked together. A file

@@ -8,7 +8,7 @@
 #include "cli/check/unchecked_files_p.h"
 #include "cli/environment_p.h"
 #include "cli/file_arguments_p.h"
-#include "cli/git/git_p.h"
+#include "git/git.h"
 #include "yaml/ignore_comments.h"
 
 /* ---- which files are manifests ---- */

@@ -1,18 +1,18 @@
 /* new_only - reports the findings that a git revision or a baseline does not have */
 #include "cli/check/new_only_p.h"
 
+#include "analysis/diff/diff.h"
+#include "check/rule_list.h"
 #include "cli/check/baseline_p.h"
 #include "cli/check/check_run_p.h"
+#include "cli/check/file_version_p.h"
 #include "cli/check/findings_output_p.h"
 #include "cli/check/manifest_check_p.h"
 #include "cli/check/placement_findings_p.h"
 #include "cli/command_input_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/git/file_version_p.h"
-#include "cli/git/git_p.h"
 #include "cli/read_files_p.h"
-#include "report/diff.h"
-#include "rules/rule_list.h"
+#include "git/git.h"
+#include "io/error_messages.h"
 
 /* Returns whether a finding is the one at `next` in a list, and if so, moves `next` behind it. */
 static bool take_if_next(const diag_pointers *list, size_t *next, const struct diag *d)

@@ -6,10 +6,10 @@
 #include "base/repository.h"
 #include "base/text.h"
 #include "cli/check/manifest_check_p.h"
-#include "cli/check/overlay_build_p.h"
 #include "cli/check/suppressed_findings_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "kubernetes/kustomize/overlay_build.h"
 
 /* ---- which overlays there are ---- */
 

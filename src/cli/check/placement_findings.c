@@ -1,17 +1,17 @@
 /* placement_findings - runs the rules on a loaded placement, and removes suppressed findings */
 #include "cli/check/placement_findings_p.h"
 
-#include "adviser/adviser.h"
+#include "advice/adviser.h"
+#include "check/run/degraded_cluster.h"
+#include "check/run/repository_settings.h"
 #include "cli/check/check_run_p.h"
-#include "cli/check/degraded_p.h"
 #include "cli/check/findings_output_p.h"
 #include "cli/check/record_p.h"
-#include "cli/check/repository_settings_p.h"
 #include "cli/command_input_p.h"
-#include "imports/imported.h"
-#include "loader/rewrite.h"
-#include "query/query.h"
-#include "report/export_status.h"
+#include "import/placement/imported.h"
+#include "loader/rewrite/rewrite.h"
+#include "output/export_status.h"
+#include "sql/tables/query.h"
 #include "yaml/ignore_comments.h"
 
 void file_findings_release(struct file_findings *f)

@@ -4,7 +4,7 @@
 
 #include "cli/check/check_run_p.h"
 #include "cli/command_input_p.h"
-#include "report/export_status.h"
+#include "output/export_status.h"
 
 /* what the rules need for a loaded model */
 struct evaluation {

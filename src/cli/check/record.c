@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-#include "analysis/survive.h"
+#include "analysis/survive/survive.h"
 #include "base/repository.h"
 #include "base/timestamp.h"
 #include "cli/check/check_run_p.h"
 #include "cli/check/findings_output_p.h"
-#include "cli/error_messages_p.h"
-#include "store/saved_file.h"
-#include "words/phrases.h"
+#include "io/error_messages.h"
+#include "output/words/phrases.h"
+#include "sql/journal/saved_file.h"
 
 #define MOST_RECORDED_REPLICAS 32 /* of a service; more are only counted */
 

@@ -5,20 +5,20 @@
 #include <string.h>
 
 #include "base/path.h"
+#include "base/shell_words.h"
 #include "base/text.h"
-#include "cli/check/repository_settings_p.h"
+#include "check/run/repository_settings.h"
 #include "cli/command_p.h"
 #include "cli/environment_options_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/inputs_p.h"
 #include "cli/options_p.h"
-#include "cli/progress_p.h"
-#include "cli/shell_p.h"
-#include "cli/text_output_p.h"
-#include "report/check.h"
-#include "report/diagnostics.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/progress.h"
+#include "io/text_output.h"
+#include "output/check/check_report.h"
+#include "output/check/diagnostics.h"
 
 #define NAME_COLUMNS 16
 #define VALUE_COLUMNS 24

@@ -2,13 +2,13 @@
 #ifndef CLI_CHECK_SHOW_SETTINGS_P_H
 #define CLI_CHECK_SHOW_SETTINGS_P_H
 
-#include "cli/check/repository_settings_p.h"
+#include "check/rule_list.h"
+#include "check/run/repository_settings.h"
+#include "check/suppress.h"
 #include "cli/command_p.h"
 #include "cli/inputs_p.h"
 #include "cli/options_p.h"
-#include "rules/rule_list.h"
-#include "rules/suppress.h"
-#include "store/sql.h"
+#include "sql/sql.h"
 
 /* the parsed options */
 struct shown_settings {

@@ -2,10 +2,10 @@
  * suppressed_findings - removes suppressed findings for the explorer and for other versions of a
  * file
  */
-#include "cli/check/repository_settings_p.h"
+#include "check/missed_requirements.h"
+#include "check/run/repository_settings.h"
 #include "cli/check/suppressed_findings_p.h"
-#include "loader/rewrite.h"
-#include "rules/missed_requirements.h"
+#include "loader/rewrite/rewrite.h"
 #include "yaml/ignore_comments.h"
 
 /* Removes suppressed findings, also from those that the explorer shows. */

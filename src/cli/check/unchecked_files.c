@@ -4,8 +4,8 @@
 #include <fnmatch.h>
 
 #include "base/prose.h"
-#include "cli/error_messages_p.h"
 #include "cli/file_arguments_p.h"
+#include "io/error_messages.h"
 
 /* ---- collecting ---- */
 

@@ -1,16 +1,16 @@
 /*
  * batches_command - `faultline batches`, to plan maintenance: which domains can be drained together
  */
-#include "adviser/adviser.h"
+#include "advice/adviser.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
 #include "engine/harm.h"
-#include "report/batches_report.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "output/batches/batches_report.h"
 
 /* The first one is the default, and the others follow enum target. */
 static const char *const keep_words[] = {"all", "writes", "reads", "data", NULL};

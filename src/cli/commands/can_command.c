@@ -5,25 +5,25 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adviser/adviser.h"
-#include "analysis/maintenance.h"
-#include "cli/age_of_exports_p.h"
+#include "advice/adviser.h"
+#include "analysis/can/maintenance.h"
 #include "cli/check/manifest_check_p.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/live/ask_cluster_p.h"
 #include "cli/live/import_poller_p.h"
 #include "cli/live/printed_commands_p.h"
 #include "cli/options_p.h"
-#include "cli/pipes_p.h"
 #include "cli/read_files_p.h"
-#include "loader/rewrite.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/input_file.h"
+#include "loader/rewrite/rewrite.h"
 #include "model/names.h"
-#include "report/can_report.h"
+#include "output/can/can_report.h"
+#include "output/can/export_age.h"
 
 #define LONGEST_REST 10u /* seconds between attempts with --wait; the first is 1 */
 #define BROKEN_FILE (-1) /* a status within this file, which ends the wait */

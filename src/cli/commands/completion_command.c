@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
 
 static const char bash_script[] =
 	"# bash completion for faultline, written by 'faultline completion bash'\n"

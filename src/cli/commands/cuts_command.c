@@ -1,16 +1,16 @@
 /* cuts_command - `faultline cuts`, to list single points of failure and minimal cut sets */
 #include <string.h>
 
-#include "analysis/survive.h"
+#include "analysis/survive/survive.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
 #include "model/names.h"
-#include "report/cuts.h"
+#include "output/cuts/cuts_report.h"
 
 #define MAX_DEFAULT 3
 

@@ -6,9 +6,9 @@
 
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/exit_status_p.h"
-#include "cli/text_output_p.h"
 #include "engine/state.h"
+#include "io/exit_status.h"
+#include "io/text_output.h"
 
 static int answer(const struct invocation *in, struct command_input *s)
 {

@@ -4,18 +4,18 @@
 #include <unistd.h>
 
 #include "base/did_you_mean.h"
+#include "check/rule_list.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/options_p.h"
 #include "cli/read_files_p.h"
-#include "cli/text_output_p.h"
-#include "report/about.h"
-#include "report/assumptions.h"
-#include "report/rules_report.h"
-#include "rules/rule_list.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/text_output.h"
+#include "output/explain/about.h"
+#include "output/explain/assumptions.h"
+#include "output/rules/rules_report.h"
 
 static int unknown_code(const char *code)
 {

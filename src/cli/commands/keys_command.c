@@ -5,12 +5,12 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
-#include "cli/text_output_p.h"
 #include "cli/user_preferences_p.h"
-#include "report/diagnostics.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/text_output.h"
+#include "output/check/diagnostics.h"
 
 static const struct option_row keys_options[] = {
 	OPTION_ROW(0, "check", OPTION_FLAG, check_keys,

@@ -3,14 +3,14 @@
  */
 #include <stdlib.h>
 
-#include "analysis/inner_latency.h"
+#include "analysis/latency/inner_latency.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
-#include "report/latency_report.h"
+#include "io/exit_status.h"
+#include "output/latency/latency_report.h"
 
 static const struct option_row latency_options[] = {
 	TABLE_FORMAT_ROW,

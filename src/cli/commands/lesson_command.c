@@ -5,15 +5,15 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/commands/explore_command_p.h"
-#include "cli/course/exercises_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
-#include "cli/explorer/lessons_p.h"
+#include "cli/explore/lessons_p.h"
+#include "cli/lesson/exercises_p.h"
 #include "cli/options_p.h"
-#include "cli/text_output_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/text_output.h"
 #include "loader/builtin_systems.h"
-#include "report/format.h"
-#include "report/lesson.h"
+#include "output/format.h"
+#include "output/lesson/lesson_report.h"
 
 static const struct option_row lesson_options[] = {
 	OPTION_ROW('p', "present", OPTION_FLAG, present,

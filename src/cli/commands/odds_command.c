@@ -1,16 +1,16 @@
 /* odds_command - `faultline odds`, to compute the probability of outages and data loss */
 #include <inttypes.h>
 
-#include "analysis/odds.h"
+#include "analysis/odds/odds.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
-#include "report/loss_report.h"
-#include "report/odds_report.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "output/odds/loss_report.h"
+#include "output/odds/odds_report.h"
 
 #define TOP_TEXT 5
 #define TOP_MOST 100000000

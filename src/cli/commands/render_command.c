@@ -5,14 +5,14 @@
 
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
-#include "cli/explorer/edit_effects_p.h"
-#include "cli/explorer/explorer_model_p.h"
+#include "cli/explore/edit_effects_p.h"
+#include "cli/explore/explorer_model_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/options_p.h"
 #include "cli/read_files_p.h"
-#include "ui/screen_recording.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "ui/widget/screen_recording.h"
 
 static const char *const panel_words[] = {
 	"domains", "groups", "why", "timeline", "map", "services", "matrix", "lesson", "stage",

@@ -1,12 +1,12 @@
 /* revive_command - `faultline revive`, to say what to bring back first */
-#include "adviser/recovery.h"
-#include "analysis/revive.h"
+#include "advice/recovery/recovery.h"
+#include "analysis/revive/revive.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
-#include "report/revive_report.h"
+#include "io/exit_status.h"
+#include "output/revive/revive_report.h"
 
 static const struct option_row revive_options[] = {
 	FORMAT_ROW,

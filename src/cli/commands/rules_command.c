@@ -2,10 +2,10 @@
 #include <stdio.h>
 
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/options_p.h"
-#include "report/rules_report.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "output/rules/rules_report.h"
 
 static const struct option_row rules_options[] = {FORMAT_ROW, OPTIONS_END};
 

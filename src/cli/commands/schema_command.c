@@ -2,9 +2,9 @@
 #include <stdio.h>
 
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
-#include "report/schema.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "output/schema/schema_report.h"
 
 static int run(const struct invocation *in)
 {

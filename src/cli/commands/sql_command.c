@@ -3,19 +3,19 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/sandboxed_child.h"
+#include "base/sandbox.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
-#include "cli/long_task_p.h"
 #include "cli/options_p.h"
-#include "cli/text_output_p.h"
-#include "loader/rewrite.h"
-#include "query/query.h"
-#include "report/format.h"
-#include "report/sql_rows.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/long_task.h"
+#include "io/text_output.h"
+#include "loader/rewrite/rewrite.h"
+#include "output/format.h"
+#include "output/sql/sql_report.h"
+#include "sql/tables/query.h"
 
 #define MOST_ROWS 1000000000u
 #define GRACE 0.5 /* extra seconds for the query to stop by itself with a better message */

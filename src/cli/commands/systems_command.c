@@ -6,8 +6,8 @@
 #include "base/prose.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
 #include "loader/builtin_systems.h"
 
 static int unknown_system(const char *name)

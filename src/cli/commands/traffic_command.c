@@ -2,11 +2,11 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
-#include "report/traffic_report.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "output/traffic/traffic_report.h"
 
 #define TOP_DEFAULT 5
 #define TOP_MOST 100000000

@@ -4,13 +4,13 @@
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/options_p.h"
 #include "engine/harm.h"
-#include "report/format.h"
-#include "report/whatif.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "output/format.h"
+#include "output/whatif/whatif_report.h"
 
 static const struct option_row whatif_options[] = {
 	FORMAT_ROW,

@@ -1,16 +1,16 @@
 /* worst_command - `faultline worst`, to rank single or simultaneous failures by impact */
 #include <stdlib.h>
 
-#include "analysis/latency.h"
+#include "analysis/latency/latency.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
-#include "report/json.h"
-#include "report/worst_report.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "output/json.h"
+#include "output/worst/worst_report.h"
 
 #define TOP_DEFAULT 10
 #define TOP_VERBOSE 100

@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "cli/command_input_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/live/host_lookups_p.h"
 #include "cli/live/import_poller_p.h"
 #include "cli/live/known_members_p.h"
 #include "cli/live/live_cluster_p.h"
 #include "cli/read_files_p.h"
-#include "imports/from_exports.h"
+#include "import/placement/from_exports.h"
+#include "io/exit_status.h"
 
 /* Lists the words of the question that are servers in --connect, or their hosts. */
 static void list_asked_hosts(const struct invocation *in, struct connection *c, word_list *ret)

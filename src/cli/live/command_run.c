@@ -13,9 +13,9 @@
 #include "base/ascii.h"
 #include "base/path.h"
 #include "base/work_limit.h"
-#include "cli/error_messages_p.h"
-#include "cli/pipes_p.h"
-#include "exports/exports.h"
+#include "import/exports.h"
+#include "io/error_messages.h"
+#include "io/input_file.h"
 
 #define LONGEST_RUN 60 /* seconds */
 

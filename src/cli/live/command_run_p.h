@@ -3,8 +3,8 @@
 #define CLI_LIVE_COMMAND_RUN_P_H
 
 #include "base/process.h"
-#include "cli/live/cluster_parts_p.h"
 #include "cli/live/import_poller_p.h"
+#include "live/cluster_parts.h"
 
 /* What the runs of one round share. */
 struct poll_round {

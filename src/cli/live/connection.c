@@ -5,15 +5,15 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/shell_words.h"
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
-#include "cli/live/addresses_p.h"
-#include "cli/live/secrets_p.h"
-#include "cli/live/via_p.h"
-#include "cli/shell_p.h"
-#include "cli/text_output_p.h"
-#include "exports/exports.h"
+#include "import/exports.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/text_output.h"
+#include "live/addresses.h"
+#include "live/secrets.h"
+#include "live/via.h"
 
 #define NOT_IN_ADDRESS " \t\n'\"\\;`$()<>|&"
 

@@ -6,8 +6,8 @@
 #define CLI_CONNECTION_P_H
 
 #include "cli/command_p.h"
-#include "cli/live/filled_command_p.h"
-#include "cli/live/polled_command_p.h"
+#include "live/filled_command.h"
+#include "live/polled_command.h"
 
 struct connection {
 	struct filling given;

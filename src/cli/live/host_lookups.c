@@ -7,8 +7,8 @@
 
 #include <string.h>
 
-#include "cli/exit_status_p.h"
 #include "cli/live/import_poller_p.h"
+#include "io/exit_status.h"
 
 void list_named_servers(struct connection *c, word_list *ret)
 {

@@ -14,12 +14,12 @@
 #include "base/path.h"
 #include "base/work_limit.h"
 #include "cli/command_p.h"
-#include "cli/error_messages_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/live/command_run_p.h"
 #include "cli/live/known_members_p.h"
 #include "cli/options_p.h"
-#include "cli/pipes_p.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/input_file.h"
 
 #define MAX_AT_ONCE 8   /* commands; by default, sshd begins to refuse at 10 open logins */
 #define PAUSE_FACTOR 10 /* the pause after a slow round, as a multiple of the round */

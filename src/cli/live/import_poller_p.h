@@ -3,8 +3,8 @@
 #define CLI_LIVE_IMPORT_POLLER_P_H
 
 #include "cli/command_p.h"
-#include "cli/live/polled_command_p.h"
-#include "exports/inventory.h"
+#include "import/inventory/inventory.h"
+#include "live/polled_command.h"
 
 /*
  * In each round, the commands run one after the other, without a shell. Those that ask each server

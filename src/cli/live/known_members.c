@@ -25,9 +25,9 @@
 #include "base/table.h"
 #include "cli/command_p.h"
 #include "cli/open_journal_p.h"
-#include "cli/pipes_p.h"
-#include "imports/from_exports.h"
-#include "imports/imported.h"
+#include "import/placement/from_exports.h"
+#include "import/placement/imported.h"
+#include "io/input_file.h"
 
 #define FORGET_DAYS 30  /* files that were not written for so long are deleted */
 #define MAX_CLUSTERS 20 /* files of one hash that are read */

@@ -7,8 +7,8 @@
 #define CLI_KNOWN_MEMBERS_P_H
 
 #include "cli/command_p.h"
-#include "imports/from_exports.h"
-#include "imports/imported.h"
+#include "import/placement/from_exports.h"
+#include "import/placement/imported.h"
 
 struct known_members;
 

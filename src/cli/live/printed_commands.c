@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "base/path.h"
-#include "cli/live/secrets_p.h"
-#include "cli/shell_p.h"
+#include "base/shell_words.h"
+#include "live/secrets.h"
 
 static const char *first_word_of(struct arena *a, const char *line)
 {

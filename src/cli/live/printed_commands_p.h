@@ -3,8 +3,8 @@
 #define CLI_LIVE_PRINTED_COMMANDS_P_H
 
 #include "cli/live/live_cluster_p.h"
-#include "imports/imported.h"
-#include "report/can_report.h"
+#include "import/placement/imported.h"
+#include "output/can/can_report.h"
 
 /* Call it once. All texts lack secrets, and live as long as the connection. */
 struct live_source describe_live_source(struct live_cluster *live, const struct imported *imported);

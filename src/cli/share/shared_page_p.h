@@ -6,7 +6,7 @@
 
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/explorer/lessons_p.h"
+#include "cli/explore/lessons_p.h"
 
 /* Returns whether the program was built with the page. */
 bool has_shared_page(void);

@@ -1,4 +1,7 @@
-/* missing_room - finds failures whose data the other machines can't hold: see engine/repair.h */
+/*
+ * missing_room - finds failures whose data the other machines can't hold: see
+ * engine/repair/repair.h
+ */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /*
- * repair - the rule of the `repair` action: see engine/repair.h.
+ * repair - the rule of the `repair` action: see engine/repair/repair.h.
  *
  * repair_members() lets each service give up machines. Then it finds a machine for each lost
  * replica of the shards whose members can change. return_members() undoes this after a `heal` for
@@ -10,7 +10,7 @@
 #ifndef ENGINE_REPAIR_P_H
 #define ENGINE_REPAIR_P_H
 
-#include "engine/repair.h"
+#include "engine/repair/repair.h"
 #include "engine/state_p.h"
 #include "model/machines.h"
 #include "model/members.h"

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "base/table.h"
-#include "engine/trouble.h"
+#include "engine/shard_flags.h"
 #include "engine/verdict/replica_kinds_p.h"
 
 /*

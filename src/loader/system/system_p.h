@@ -530,7 +530,7 @@ const struct changed_semantics *resolve_otherwise(struct loader *l,
 /* Returns what the service does with `usual_copies`, or NULL. Call it after resolve_semantics(). */
 const struct changed_semantics *resolve_with_usual_copies(const struct system_use *u);
 
-/* ---- value_doubts.c ---- */
+/* ---- unknown_values.c ---- */
 
 /* Returns whether the file sets one of the keys in `unless` of a premise. */
 bool answers_premise(const struct system_use *u, const struct system_premise *premise);

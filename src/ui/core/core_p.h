@@ -9,13 +9,13 @@
 #ifndef UI_CORE_P_H
 #define UI_CORE_P_H
 
+#include "ui/core/current_state_p.h"
 #include "ui/core/edits_p.h"
 #include "ui/core/forecasts_p.h"
-#include "ui/core/hand_p.h"
 #include "ui/core/layout_p.h"
-#include "ui/core/present_p.h"
-#include "ui/core/report_p.h"
+#include "ui/core/pending_move_p.h"
 #include "ui/core/requirements_p.h"
+#include "ui/core/state_report_p.h"
 #include "ui/core/step_history_p.h"
 
 /* A question to confirm: steps that lose data, or a branch to delete. */

@@ -2,8 +2,8 @@
 #include "ui/core/core_p.h"
 
 #include "base/text.h"
-#include "words/advice_words.h"
-#include "words/phrases.h"
+#include "output/words/advice_words.h"
+#include "output/words/phrases.h"
 
 const struct edit_log *ui_edits(const struct ui *ui)
 {

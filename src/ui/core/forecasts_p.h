@@ -7,10 +7,10 @@
 #ifndef UI_FORECASTS_P_H
 #define UI_FORECASTS_P_H
 
-#include "analysis/forecast.h"
-#include "analysis/replica_table.h"
+#include "analysis/whatif/forecast.h"
+#include "analysis/whatif/replica_table.h"
+#include "output/document/document.h"
 #include "ui/core/background_query_p.h"
-#include "words/answer.h"
 
 /* ---- selected_step.c: the step at the prompt, or what a key would do to the selection ---- */
 

@@ -8,13 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adviser/adviser.h"
+#include "advice/adviser.h"
 #include "base/bisect.h"
 #include "base/prose.h"
+#include "check/level_table.h"
 #include "model/names.h"
-#include "rules/level_table.h"
-#include "words/name_words.h"
-#include "words/requirement.h"
+#include "output/words/name_words.h"
+#include "output/words/requirement_words.h"
 
 /* ---- in the child process ---- */
 

@@ -2,8 +2,8 @@
 #ifndef UI_REQUIREMENTS_P_H
 #define UI_REQUIREMENTS_P_H
 
+#include "output/words/requirement_words.h"
 #include "ui/core/background_query_p.h"
-#include "words/requirement.h"
 
 /* A finding of `check`. Its texts are safe to display. */
 struct missed {
@@ -42,8 +42,8 @@ bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard);
 /* Returns whether the table of `check` marks a single failure as in doubt for the service. */
 bool is_service_in_doubt(const struct ui *ui, uint32_t service);
 /*
- * Adds the requirement in words, see words/why_words.h. Returns false if the finding isn't about
- * a requirement in the file; its message is then the best description.
+ * Adds the requirement in words, see output/words/why_words.h. Returns false if the finding isn't
+ * about a requirement in the file; its message is then the best description.
  */
 bool sb_add_missed_requirement(struct strbuf *sb, const struct ui *ui, const struct missed *m,
                                enum requirement_form form);

@@ -5,7 +5,7 @@
 #ifndef UI_STEP_HISTORY_P_H
 #define UI_STEP_HISTORY_P_H
 
-#include "analysis/service_condition.h"
+#include "analysis/whatif/service_health.h"
 #include "ui/ui.h"
 
 /* A separate state that moves through the history. Zeroed before its first use. */

@@ -4,12 +4,12 @@
 #include "base/prose.h"
 #include "base/text.h"
 #include "model/names.h"
-#include "words/forecast_words.h"
-#include "words/no_effect.h"
-#include "words/phrases.h"
-#include "words/repair_words.h"
-#include "words/unit_words.h"
-#include "words/why_words.h"
+#include "output/words/forecast_words.h"
+#include "output/words/no_effect.h"
+#include "output/words/phrases.h"
+#include "output/words/repair_words.h"
+#include "output/words/unit_words.h"
+#include "output/words/why_words.h"
 
 static void add_place_name(struct strbuf *sb, const struct ui *ui, place_id p)
 {

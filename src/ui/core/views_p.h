@@ -2,7 +2,7 @@
 #ifndef UI_VIEWS_P_H
 #define UI_VIEWS_P_H
 
-#include "base/sandboxed_child.h"
+#include "base/sandbox.h"
 #include "ui/ui.h"
 #include "ui/widget/widget_p.h"
 

@@ -3,14 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/leaders.h"
+#include "analysis/whatif/leaders.h"
 #include "base/ascii.h"
 #include "engine/comparison.h"
-#include "ui/view/condition_cells_p.h"
+#include "output/words/phrases.h"
+#include "output/words/unit_words.h"
+#include "output/words/why_words.h"
+#include "ui/view/health_cells_p.h"
 #include "ui/view/view_p.h"
-#include "words/phrases.h"
-#include "words/unit_words.h"
-#include "words/why_words.h"
 
 enum { COL_SHARD, COL_FIRST, COL_SECOND, COLUMNS };
 #define STEPS 2

@@ -8,15 +8,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "adviser/recovery.h"
-#include "analysis/revive.h"
+#include "advice/recovery/recovery.h"
+#include "analysis/revive/revive.h"
 #include "model/implied.h"
+#include "output/words/name_words.h"
+#include "output/words/outcome_text.h"
+#include "output/words/phrases.h"
+#include "output/words/recovery_words.h"
+#include "output/words/unit_words.h"
 #include "ui/core/ui_actions_p.h"
-#include "words/name_words.h"
-#include "words/outcome_answer.h"
-#include "words/phrases.h"
-#include "words/recovery_words.h"
-#include "words/unit_words.h"
 
 struct revive_view {
 	struct list list;

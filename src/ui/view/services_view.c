@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "rules/level_table.h"
-#include "ui/view/condition_cells_p.h"
-#include "words/doubt_lines.h"
-#include "words/name_words.h"
+#include "check/level_table.h"
+#include "output/words/name_words.h"
+#include "output/words/unknown_lines.h"
+#include "ui/view/health_cells_p.h"
 
 enum { COL_SERVICE, COL_NOW, COL_FIRST_LEVEL, COLUMNS = COL_FIRST_LEVEL + MOST_LEVEL_COLUMNS };
 

@@ -2,14 +2,14 @@
  * shards_view - the list of shards, worst first. The filter is applied in slices, so that keys
  * never wait for it.
  */
-#include "ui/view/condition_cells_p.h"
+#include "ui/view/health_cells_p.h"
 
 #include <string.h>
 
-#include "analysis/leaders.h"
-#include "analysis/odds.h"
-#include "analysis/reasons.h"
-#include "analysis/traffic.h"
+#include "analysis/odds/odds.h"
+#include "analysis/reasons/reasons.h"
+#include "analysis/traffic/traffic.h"
+#include "analysis/whatif/leaders.h"
 #include "base/amount.h"
 #include "base/prose.h"
 #include "base/sort.h"
@@ -17,10 +17,10 @@
 #include "model/implied.h"
 #include "model/names.h"
 #include "model/shown_services.h"
+#include "output/words/phrases.h"
+#include "output/words/quorum_words.h"
+#include "output/words/state_words.h"
 #include "ui/view/view_p.h"
-#include "words/phrases.h"
-#include "words/situation_words.h"
-#include "words/state_words.h"
 
 /* ---- extra columns ---- */
 

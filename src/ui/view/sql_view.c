@@ -8,8 +8,8 @@
 
 #include "base/prose.h"
 #include "base/text.h"
-#include "query/query.h"
-#include "report/sql_rows.h"
+#include "output/sql/sql_report.h"
+#include "sql/tables/query.h"
 #include "ui/view/view_p.h"
 
 /*

@@ -262,7 +262,10 @@ uint32_t count_skipped_shards(const struct ui *ui);
 /* Returns whether the list only leads to the details of a shard, so that Esc skips it. */
 bool shards_are_skipped(const struct ui *ui);
 
-/* A filter such as "stopped orders in:rack-01 live<3" (filter.c). Shards must match all terms. */
+/*
+ * A filter such as "stopped orders in:rack-01 live<3" (shard_filter.c). Shards must match all
+ * terms.
+ */
 struct filter_term {
 	bool (*passes)(const struct ui *ui, const struct filter_term *t, uint32_t shard);
 	bool negated;
@@ -321,7 +324,7 @@ void extra_columns_cycle(struct ui *ui);
 /* Shows the named columns; "none" or "" hides all. Reports unknown names. */
 void extra_columns_show(struct ui *ui, const char *text);
 
-/* ---- the details panel: its state is in why/why_p.h ---- */
+/* ---- the details panel: its state is in ui/view/details/details_p.h ---- */
 
 /* Returns whether the file describes itself, or the steps of the scenario. */
 bool has_description(const struct ui *ui);
@@ -332,7 +335,7 @@ bool details_only_scroll(const struct ui *ui);
  */
 bool why_move_moment(struct ui *ui, int by);
 
-/* ---- sheet: the table of every list (sheet.c) ---- */
+/* ---- sheet: the table of every list (ui_table.c) ---- */
 
 #define SHEET_COLUMNS 40
 #define SHEET_WIDEST 400 /* columns of the scratch grid that measures cells */
@@ -408,7 +411,7 @@ extern const struct view_names sheet_row_names; /* finds words in any cell of a 
  */
 bool is_hidden_by_quiz(struct ui *ui, const char *what);
 
-/* ---- effects that lists of failures show (ranking_cells.c) ---- */
+/* ---- effects that lists of failures show (failure_cells.c) ---- */
 
 /* Returns the name of the next setting: "writes only", "all effects". */
 const char *effects_next(unsigned shown);
@@ -420,7 +423,7 @@ void put_effects_setting(struct pen *p, unsigned shown);
  */
 unsigned next_level(const struct ui *ui, unsigned level, int by, bool all);
 
-/* ---- ranking: the worst failures, alone and two at once (ranking.c) ---- */
+/* ---- ranking: the worst failures, alone and two at once (worst_view.c) ---- */
 
 /* The record of a row. The row that counts the harmless failures has none. */
 struct ranked {

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "report/json.h"
+#include "output/json.h"
 
 /* ---- rows with escape sequences ---- */
 

@@ -5,8 +5,8 @@
 
 #include "base/mem.h"
 #include "base/text.h"
-#include "ui/grid.h"
-#include "ui/theme.h"
+#include "ui/widget/grid.h"
+#include "ui/widget/theme.h"
 
 const char *const ink_names[INKS] = {
 	[INK_PLAIN] = "plain", [INK_FAINT] = "faint", [INK_STRONG] = "strong", [INK_FRAME] = "frame",

@@ -1,5 +1,5 @@
 /* list - a cursor and a scroll position that keep each other on the screen. */
-#include "ui/theme.h"
+#include "ui/widget/theme.h"
 #include "ui/widget/widget_p.h"
 
 static void keep_cursor_visible(struct list *l)

@@ -2,7 +2,7 @@
 #ifndef UI_SCREEN_RECORDING_P_H
 #define UI_SCREEN_RECORDING_P_H
 
-#include "ui/screen_recording.h"
+#include "ui/widget/screen_recording.h"
 
 static inline struct text_attrs screen_recording_paint(const struct screen_recording *r,
                                                        const struct cell *c)

@@ -3,7 +3,7 @@
  * and exist in common monospace fonts.
  */
 
-#include "ui/theme.h"
+#include "ui/widget/theme.h"
 
 static const struct { const char *ascii, *utf8; } glyphs[GLYPHS] = {
 	[GLYPH_FOLDED]   = {"+", "▸"},

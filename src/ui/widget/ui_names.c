@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "ui/theme.h"
+#include "ui/widget/theme.h"
 
 static bool is_too_long(const struct row_name *name)
 {

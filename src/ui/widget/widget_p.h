@@ -6,8 +6,8 @@
 #define UI_WIDGET_P_H
 
 #include "model/ids.h"
-#include "ui/grid.h"
-#include "words/answer.h"
+#include "output/document/document.h"
+#include "ui/widget/grid.h"
 
 static inline int least(int a, int b)
 {
@@ -87,8 +87,8 @@ void list_link(const struct list *l, struct grid *g, struct rect r, size_t i);
 void list_mark(const struct list *l, struct grid *g, struct rect r, size_t i, bool focused);
 
 /*
- * Draws "13 of 681, 658 more below" under the rows if they don't all fit, or "↓ 51 more" on a narrow
- * screen.
+ * Draws "13 of 681, 658 more below" under the rows if they don't all fit, or "↓ 51 more" on a
+ * narrow screen.
  */
 void list_put_rest(const struct list *l, struct grid *g, struct rect r);
 

@@ -1,7 +1,7 @@
-/* no_sql - takes the place of `store` and `query`: a page has no SQLite, so `:sql` says so. */
+/* no_sql - takes the place of `sql`: a page has no SQLite, so `:sql` says so. */
 
-#include "query/query.h"
-#include "report/sql_rows.h"
+#include "output/sql/sql_report.h"
+#include "sql/tables/query.h"
 
 const struct sql_limits sql_limits_on_screen = {.seconds = 1};
 

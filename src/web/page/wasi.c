@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "base/platform.h"
-#include "base/sandboxed_child.h"
+#include "base/sandbox.h"
 #include "web/page/page_p.h"
 
 char *realpath(const char *path, char *resolved)

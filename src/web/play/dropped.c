@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "base/path.h"
-#include "imports/from_exports.h"
-#include "imports/from_manifests.h"
-#include "imports/imported.h"
-#include "imports/write_placement.h"
+#include "import/placement/from_exports.h"
+#include "import/placement/from_manifests.h"
+#include "import/placement/imported.h"
+#include "import/placement/write_placement.h"
 #include "loader/loader.h"
 #include "model/model.h"
 #include "web/page/page_p.h"

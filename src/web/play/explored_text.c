@@ -1,9 +1,9 @@
 /* explored_text - opens the text of the playground in the explorer, and writes its edits back. */
+#include "check/missed_requirements.h"
+#include "check/suppress.h"
 #include "engine/state.h"
 #include "loader/load_quietly.h"
-#include "loader/rewrite.h"
-#include "rules/missed_requirements.h"
-#include "rules/suppress.h"
+#include "loader/rewrite/rewrite.h"
 #include "ui/ui.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"

@@ -4,7 +4,7 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "engine/state.h"
-#include "report/diagnostics.h"
+#include "output/check/diagnostics.h"
 #include "web/play/play_p.h"
 
 #define MOST_FINDINGS 100
@@ -70,8 +70,8 @@ static size_t part_length(const char *text, size_t *ret_both)
 }
 
 /*
- * Adds a message without the parts that name commands or options: "...; 'faultline import' lists the
- * kinds". The page itself shows what to run for an import.
+ * Adds a message without the parts that name commands or options: "...; 'faultline import' lists
+ * the kinds". The page itself shows what to run for an import.
  */
 static void sb_add_for_page(struct strbuf *sb, const char *text)
 {

@@ -8,7 +8,7 @@
 #include "base/diag.h"
 #include "model/changed_model.h"
 #include "model/moves.h"
-#include "report/json.h"
+#include "output/json.h"
 #include "yaml/source.h"
 
 /* ---- play.c ---- */
@@ -29,7 +29,7 @@ void suppress_ignored(void *source, struct diag_list *diags);
  */
 void explore_text(const struct source *text, const step_list *steps, const struct source *current);
 
-/* ---- answers.c: a map, and sentences about failures ---- */
+/* ---- failure_map.c: a map, and sentences about failures ---- */
 
 /* Borrows the model until the next call. NULL: there is none. */
 void answers_about(const struct model *m);

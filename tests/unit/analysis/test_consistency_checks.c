@@ -11,7 +11,7 @@
 #include "analysis/analysis_p.h"
 #include "engine/state_p.h"
 #include "lib/given.h"
-#include "ui/grid.h"
+#include "ui/widget/grid.h"
 
 static const char yaml[] = "faultline: 1\n"
 			   "levels: [az, node]\n"

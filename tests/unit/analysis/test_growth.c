@@ -11,13 +11,13 @@
 #include <cmocka.h>
 
 #include "analysis/analysis_p.h"
-#include "analysis/batches.h"
+#include "analysis/batches/batches.h"
+#include "analysis/can/maintenance.h"
 #include "analysis/load/load_p.h"
-#include "analysis/maintenance.h"
-#include "analysis/needs.h"
-#include "analysis/odds.h"
-#include "analysis/suggest.h"
-#include "analysis/worst.h"
+#include "analysis/odds/odds.h"
+#include "analysis/suggest/suggest.h"
+#include "analysis/survive/needs.h"
+#include "analysis/worst/worst.h"
 #include "lib/analysed.h"
 #include "lib/randoms.h"
 

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "base/platform.h"
-#include "base/sandboxed_child.h"
+#include "base/sandbox.h"
 
 #define MB ((size_t)1 << 20)
 

@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-#include "base/strbuf.h"
 #include "base/mem.h"
+#include "base/strbuf.h"
 
 static void empty_buffer__has_an_empty_text(void **state)
 {

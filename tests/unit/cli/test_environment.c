@@ -13,11 +13,11 @@
 #include <cmocka.h>
 
 #include "base/random.h"
+#include "base/shell_words.h"
 #include "cli/command_p.h"
 #include "cli/environment_options_p.h"
 #include "cli/open_journal_p.h"
 #include "cli/options_p.h"
-#include "cli/shell_p.h"
 
 /* Returns the words in brackets, or "!" and the error if the text can't be split. */
 static char *split(const char *text)

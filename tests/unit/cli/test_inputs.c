@@ -11,11 +11,11 @@
 #include <cmocka.h>
 
 #include "cli/command_p.h"
-#include "cli/exit_status_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/inputs_p.h"
 #include "cli/read_files_p.h"
-#include "imports/imported.h"
+#include "import/placement/imported.h"
+#include "io/exit_status.h"
 
 static void a_fifo_in_a_directory__is_passed_over_and_one_named_is_not(void **state)
 {

@@ -27,7 +27,7 @@
 #include "base/mem.h"
 #include "lib/failing.h"
 #include "lib/program.h"
-#include "store/journal.h"
+#include "sql/journal/journal.h"
 
 #define MAX_WORDS 12
 #define SECONDS 60  /* limit for one run, which takes milliseconds */

@@ -11,9 +11,9 @@
 #include "lib/cases.h"
 #include "lib/given.h"
 #include "lib/player.h"
-#include "reference/twin.h"
 #include "model/level_names.h"
 #include "model/names.h"
+#include "reference/twin.h"
 
 static void show_case(const struct cases *cases, const struct worked_case *c)
 {

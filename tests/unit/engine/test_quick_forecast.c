@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "analysis/forecast.h"
-#include "analysis/worst.h"
-#include "engine/repair.h"
+#include "analysis/whatif/forecast.h"
+#include "analysis/worst/worst.h"
+#include "engine/repair/repair.h"
 #include "engine/state.h"
 #include "lib/randoms.h"
 #include "lib/trial.h"

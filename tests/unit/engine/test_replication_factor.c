@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "engine/repair.h"
+#include "engine/repair/repair.h"
 #include "engine/state.h"
 #include "lib/given.h"
 #include "lib/randoms.h"

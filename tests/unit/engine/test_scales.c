@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "analysis/expect.h"
+#include "analysis/lesson/expect.h"
 #include "engine/harm.h"
-#include "words/vocabulary.h"
+#include "output/words/vocabulary.h"
 
 static void each_scale__ranks_or_ignores_every_trouble(void **state)
 {

@@ -10,9 +10,9 @@
 
 #include "base/random.h"
 #include "lib/built.h"
+#include "model/action_completion.h"
 #include "model/actions.h"
 #include "model/names.h"
-#include "model/action_completion.h"
 
 /* ---- words ---- */
 

@@ -7,9 +7,9 @@
 
 #include <cmocka.h>
 
-#include "model/machines.h"
 #include "lib/analysed.h"
 #include "lib/given.h"
+#include "model/machines.h"
 #include "model/names.h"
 
 #define HEAD "faultline: 1\nlevels: [node]\ntopology: [n1, n2, n3, n4, n5, n6]\nservices:\n"

@@ -17,7 +17,7 @@
 #include "lib/given.h"
 #include "lib/stories.h"
 #include "loader/loader.h"
-#include "model/doubts.h"
+#include "model/unknowns.h"
 #include "systems/catalog.h"
 
 /* ---- descriptions ---- */

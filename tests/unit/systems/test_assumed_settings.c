@@ -12,7 +12,7 @@
 #include "lib/given.h"
 #include "lib/stories.h"
 #include "model/assumed_setting.h"
-#include "model/doubts.h"
+#include "model/unknowns.h"
 #include "systems/catalog.h"
 
 /* ---- placements and stories ---- */

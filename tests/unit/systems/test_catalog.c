@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
+#include "kubernetes/pods/pod_system.h"
 #include "loader/builtin_systems.h"
-#include "pods/pod_system.h"
 
 #define FIRST_RELEASE_SYSTEMS 97
 

@@ -9,10 +9,10 @@
 
 #include <cmocka.h>
 
+#include "check/rule_list.h"
 #include "engine/state.h"
 #include "lib/given.h"
 #include "lib/stories.h"
-#include "rules/rule_list.h"
 
 /* ---- known results ---- */
 

@@ -17,8 +17,8 @@
 #include "lib/randoms.h"
 #include "lib/wording.h"
 #include "model/names.h"
+#include "output/words/forecast_words.h"
 #include "ui/core/core_p.h"
-#include "words/forecast_words.h"
 
 #define SEED 20261223u
 

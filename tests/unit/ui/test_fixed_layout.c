@@ -15,7 +15,7 @@
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 
 #define SEED 20261227u

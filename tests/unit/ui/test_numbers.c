@@ -8,12 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/outcome_table.h"
+#include "analysis/whatif/outcome_table.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
+#include "output/words/vocabulary.h"
 #include "ui/core/forecasts_p.h"
-#include "words/vocabulary.h"
 
 #define SEED 20251221u
 

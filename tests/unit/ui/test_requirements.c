@@ -12,12 +12,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "check/rule_list.h"
+#include "check/suppress.h"
 #include "cli/check/suppressed_findings_p.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "loader/loader.h"
-#include "rules/rule_list.h"
-#include "rules/suppress.h"
 #include "ui/core/core_p.h"
 #include "ui/core/requirements_p.h"
 #include "yaml/ignore_comments.h"

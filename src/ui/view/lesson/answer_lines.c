@@ -1,9 +1,9 @@
 /* answer_lines - writes the answers of a slide, and their reasons. */
 #include "ui/view/lesson/lesson_p.h"
 
-#include "adviser/recovery.h"
+#include "advice/recovery/recovery.h"
 #include "base/text.h"
-#include "words/outcome_answer.h"
+#include "output/words/outcome_text.h"
 
 enum { COLUMN_GAP = 2, SHORTEST_BAR = 16, MOST_ANSWERED_ROWS = 200 };
 

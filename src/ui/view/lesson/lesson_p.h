@@ -1,18 +1,18 @@
 /*
  * lesson - slides: those of a lesson, a quiz question, or the steps of a scenario or timeline.
  *
- * slide_sheet.c lays out all of them, with the parts from slide_text.c, quiz_lines.c and
+ * slide_layout.c lays out all of them, with the parts from slide_text.c, quiz_lines.c and
  * answer_lines.c. lesson_view.c shows the sheet to somebody who answers, and presentation.c to an
  * audience. slides.c has the logic of lessons.
  */
 #ifndef UI_LESSON_P_H
 #define UI_LESSON_P_H
 
-#include "analysis/ledger.h"
+#include "analysis/lesson/ledger.h"
+#include "output/lesson/question_words.h"
 #include "ui/view/view_p.h"
-#include "words/question_words.h"
 
-/* ---- slide_sheet.c: the text, the grid, and the questions or answers, below each other ---- */
+/* ---- slide_layout.c: the text, the grid, and the questions or answers, below each other ---- */
 
 struct slide_sheet {
 	struct lines speech, lines;

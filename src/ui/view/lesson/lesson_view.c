@@ -1,7 +1,7 @@
 /* lesson_view - shows a slide with its questions or answers. What doesn't fit scrolls. */
 #include "ui/view/lesson/lesson_p.h"
 
-#include "words/why_words.h"
+#include "output/words/why_words.h"
 
 static void move_lesson_cursor(struct ui *ui, long by)
 {

@@ -1,7 +1,7 @@
 /* cells - the marks for replicas in the cells of the grid. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "analysis/reasons.h"
+#include "analysis/reasons/reasons.h"
 #include "base/bisect.h"
 #include "base/text.h"
 

@@ -2,8 +2,8 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
-#include "ui/view/hand_view_p.h"
-#include "words/phrases.h"
+#include "output/words/phrases.h"
+#include "ui/view/edit/edit_p.h"
 
 /* What can happen besides services that stop, the worst first. */
 static const struct other_harm { enum damage damage; enum text_style style; }

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 
 enum {
 	MEASURED_LINES = 100,

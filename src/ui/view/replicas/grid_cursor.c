@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 
 static void note_move(struct ui *ui)
 {

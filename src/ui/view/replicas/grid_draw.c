@@ -1,6 +1,6 @@
 /* grid_draw - draws the grid: headers, lines, the rows below them, and the pane. */
 #include "base/text.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 
 /* A title that needs the room begins in the row above, so that it can name the place in full. */

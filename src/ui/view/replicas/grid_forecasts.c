@@ -1,9 +1,9 @@
 /* grid_forecasts - what the grid asks the cache of forecasts: a change for each of its rows */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "words/forecast_words.h"
-#include "words/phrases.h"
-#include "words/problem_table.h"
+#include "output/words/forecast_words.h"
+#include "output/words/phrases.h"
+#include "output/words/problem_table.h"
 
 /* ---- the answer in the pane ---- */
 

@@ -1,6 +1,6 @@
 /* grid_levels - the level of the grid's columns, and zooming into a domain. */
 #include "model/implied.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 
 /* ---- the level of the columns ---- */

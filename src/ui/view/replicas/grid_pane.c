@@ -4,11 +4,11 @@
  */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "model/doubts.h"
-#include "ui/view/hand_view_p.h"
-#include "words/doubt_lines.h"
-#include "words/phrases.h"
-#include "words/reason_words.h"
+#include "model/unknowns.h"
+#include "output/words/phrases.h"
+#include "output/words/reason_words.h"
+#include "output/words/unknown_lines.h"
+#include "ui/view/edit/edit_p.h"
 
 /* ---- now ---- */
 

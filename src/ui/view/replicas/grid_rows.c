@@ -1,5 +1,5 @@
 /* grid_rows - the heights of the grid: its lines, the rows below them, and the pane. */
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 
 enum {

@@ -1,5 +1,5 @@
 /* grid_selection - what the grid tells the hand about its columns and its selection. */
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 
 const struct replica_columns *grid_columns(const struct ui *ui)

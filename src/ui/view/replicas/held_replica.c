@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "ui/view/hand_view_p.h"
-#include "words/name_words.h"
+#include "output/words/name_words.h"
+#include "ui/view/edit/edit_p.h"
 
 struct held_mark { const char *sign; enum text_style ink; domain_id place; bool is_held; };
 typedef VEC(struct held_mark) held_marks;

@@ -1,9 +1,9 @@
 /* legend - explains the signs that are on the screen. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "analysis/reasons.h"
+#include "analysis/reasons/reasons.h"
 #include "base/text.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 
 static const char *const strain_words[STRAINS] = {"", "slow", "overloaded"};
 

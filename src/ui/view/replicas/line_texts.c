@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "ui/view/condition_cells_p.h"
-#include "words/forecast_words.h"
-#include "words/name_words.h"
-#include "words/phrases.h"
-#include "words/situation_words.h"
+#include "output/words/forecast_words.h"
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+#include "output/words/quorum_words.h"
+#include "ui/view/health_cells_p.h"
 
 const char *const verdict_titles[VERDICT_FORECAST] = {"Quorum", "Now", "Data"};
 

@@ -2,7 +2,7 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
-#include "words/ledger_words.h"
+#include "output/lesson/ledger_words.h"
 
 static const struct shard_ledger *ledger_of_line(const struct replicas *v,
                                                  const struct shown_line *line)

@@ -2,9 +2,9 @@
  * replicas - the view "Replicas": domains across, services down, and a mark for each replica.
  *
  * From top to bottom it has the headers, the lines, the forecast for each column, the shared
- * domains, and the pane. analysis/replica_table.h computes the rows, shown_lines.c makes lines of
- * them, and grid_forecasts.c asks about failures. grid_columns.c and grid_rows.c find the position
- * of everything, and grid_draw.c draws it.
+ * domains, and the pane. analysis/whatif/replica_table.h computes the rows, shown_lines.c makes
+ * lines of them, and grid_forecasts.c asks about failures. grid_columns.c and grid_rows.c find the
+ * position of everything, and grid_draw.c draws it.
  *
  * The sizes are planned once for a screen and a zoom, so that no step or edit moves a column or the
  * pane.
@@ -12,7 +12,7 @@
 #ifndef UI_REPLICAS_P_H
 #define UI_REPLICAS_P_H
 
-#include "analysis/replica_table.h"
+#include "analysis/whatif/replica_table.h"
 #include "ui/view/view_p.h"
 
 #define BOX_H 3     /* rows of a replica in a large picture */

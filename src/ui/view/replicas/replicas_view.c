@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "model/names.h"
-#include "ui/view/hand_view_p.h"
+#include "ui/view/edit/edit_p.h"
 
 /* ---- keys ---- */
 

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "model/names.h"
-#include "words/name_words.h"
+#include "output/words/name_words.h"
 
 #define MOST_NEIGHBORS 200 /* a domain with more children drops only its own name from theirs */
 

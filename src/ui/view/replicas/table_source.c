@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "engine/partition_sides.h"
+#include "engine/network/partition_sides.h"
 
 /* ---- columns ---- */
 

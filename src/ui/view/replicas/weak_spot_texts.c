@@ -2,9 +2,9 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "model/names.h"
-#include "words/name_words.h"
-#include "words/phrases.h"
-#include "words/vocabulary.h"
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+#include "output/words/vocabulary.h"
 
 #define MOST_WRITTEN 100
 

@@ -1,0 +1,116 @@
+/*
+ * batches - plans maintenance: finds few batches of domains that can be drained one after another
+ *
+ * Each batch is drained as a whole and comes back before the next one. It passes the same test as
+ * a drain in analysis/can/maintenance.h, at its turn and after its handovers, and its return stops
+ * nothing. Batches with leaders come last.
+ */
+#ifndef ANALYSIS_BATCHES_BATCHES_H
+#define ANALYSIS_BATCHES_BATCHES_H
+
+#include "analysis/analysis.h"
+#include "analysis/can/maintenance.h"
+
+#define BATCH_TIGHTEST 3 /* shards listed for each batch */
+
+struct batches_question {
+	uint8_t level;
+	struct protection protects;
+	duration pause;    /* as in struct maintenance_question */
+	uint32_t headroom; /* up to MAINTENANCE_MAX_HEADROOM */
+};
+
+/* Returns the question of `can`, for all domains of a level. */
+static inline struct batches_question usual_batches_question(uint8_t level)
+{
+	return (struct batches_question){level, {TARGETS, .service = NO_SERVICE}, DURATION_NONE, 0};
+}
+
+/* A shard with its scarcest resource while the batch is drained. */
+struct low_headroom_shard {
+	uint32_t shard;
+	transition_id transition;
+	uint32_t left, needed; /* votes, domains with enough votes, or replicas with the data */
+};
+
+struct batch {
+	const place_id *domains; /* in file order */
+	uint32_t n;
+	uint32_t shards;   /* shards with a replica in the batch */
+	uint32_t as_tight; /* how many of these have as little headroom as tightest[0] */
+	/* shards with the least headroom first, then in file order */
+	struct low_headroom_shard tightest[BATCH_TIGHTEST];
+	uint32_t ntightest;
+	uint32_t unreadable; /* shards that accept writes meanwhile, but serve no reads */
+	uint32_t paused; /* shards that pause writes, for example until a standby is promoted */
+	duration pause;  /* longest of these pauses; DURATION_NONE: unknown */
+	/* services in the file with a shard that has no spare, and with one that stops as accepted */
+	struct batch_services { const uint32_t *at; uint32_t n; } no_spare, stopped;
+	const struct leader_handover *handovers; /* what an operator does first */
+	uint32_t nhandovers;
+};
+
+enum drain_failure {
+	LOST_NOTHING,
+	LOST_AT_ONCE,     /* a shard is harmed while the batch is drained */
+	LOST_TO_FAILURES, /* after further failures, which it would survive without the batch */
+	LOST_ON_RETURN,   /* when the batch comes back */
+	LOST_BEFORE,      /* it is broken already, and would lose another replica */
+	LOST_TO_LOAD,     /* a machine would be overloaded */
+	LOST_TO_BUDGET,   /* a disruption budget permits no eviction */
+	LOST_IN_DOUBT,    /* not as stated, but under the reading of a doubt */
+};
+
+/* Why domains can't be drained. */
+struct drain_loss {
+	enum drain_failure when;
+	/* the root cause, if the loss is that of a shard; otherwise NO_SHARD */
+	uint32_t shard;
+	enum shard_harm harm;
+	transition_id transition; /* of the shard at that time, before any further failures */
+	duration pause;           /* for HARM_PAUSE */
+	domain_id machine;        /* for LOST_TO_LOAD */
+	const struct doubt *doubt; /* for LOST_TO_BUDGET and LOST_IN_DOUBT */
+};
+
+/* A domain that can't be drained, not even alone. */
+struct undrainable {
+	place_id place;
+	struct drain_loss loss;
+	/* it could be drained at the start, but not after the batches, which left something changed */
+	bool after_others;
+};
+
+struct batches {
+	struct arena arena;
+	const struct batch *batches; /* in the order in which to drain them */
+	uint32_t nbatches;
+	const struct undrainable *undrainable; /* in file order */
+	uint32_t nundrainable;
+	const place_id *untried; /* if `undecided`: domains without a result */
+	uint32_t nuntried;
+	uint32_t domains;        /* all domains of the level */
+	const place_id *down;     /* [down_at_start] domains that were down or drained at the start */
+	uint32_t down_at_start;
+	uint32_t networks;       /* shared domains that are networks; these can't be drained */
+	uint32_t broken_already; /* shards that are broken at the start */
+	uint32_t at_least;       /* lower bound for the number of batches */
+	/*
+	 * The shard that proves `at_least`. It has replicas on `domains` drainable domains, of which
+	 * only `at_once` can be drained at the same time. NO_SHARD: no shard needs several batches.
+	 */
+	struct shard_bound { uint32_t shard, domains, at_once; } bound_shard;
+	/* search limit reached: there may be fewer batches, or more drainable domains */
+	bool undecided;
+	doubt_list doubts; /* one for each ID that made a batch smaller, or a domain undrainable */
+	bool headroom_undecided; /* search limit reached: some further failures weren't tried */
+	const struct advice
+		*options; /* from advise_batches(): with them, more can be drained; or NULL */
+	bool advice_ran_out;
+};
+
+/* Finds batches that can be drained in the returned order, from the start state of the analysis. */
+void analysis_batches(struct analysis *a, const struct batches_question *q, struct batches *ret);
+void batches_release(struct batches *b);
+
+#endif

@@ -1,0 +1,18 @@
+/* next_failure - the worst single failure from a state in which something may be down already. */
+#ifndef ANALYSIS_CAN_NEXT_FAILURE_H
+#define ANALYSIS_CAN_NEXT_FAILURE_H
+
+#include "analysis/analysis.h"
+
+struct next_failure {
+	/* The worst of these domains in the order BY_NEXT_FAILURE. */
+	place_id worst; /* NO_PLACE: no single failure breaks a shard */
+	struct forecast_total total;
+	/* For each target, the domain that breaks the most shards. No shards: none does. */
+	struct next_broken { place_id domain; uint64_t shards; } of[TARGETS];
+};
+
+/* Tries each domain of a level. `a` starts from the state. */
+void find_next_failure(struct analysis *a, uint8_t level, struct next_failure *ret);
+
+#endif

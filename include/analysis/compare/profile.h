@@ -1,0 +1,20 @@
+/* profile - the main results for a service in one row, to compare services */
+#ifndef ANALYSIS_COMPARE_PROFILE_H
+#define ANALYSIS_COMPARE_PROFILE_H
+
+#include "analysis/traffic/traffic.h"
+
+struct profile {
+	uint32_t replicas;          /* of the largest shard */
+	uint32_t domains;           /* domains of the level with replicas */
+	int32_t tolerance[TARGETS];   /* failure tolerance for that level, as in struct tolerance */
+	duration rpo, rto; /* worst times after the failure of one domain; DURATION_NONE: unlimited */
+	duration write, read;       /* median latencies; DURATION_NONE: unknown */
+	struct service_traffic traffic;
+	bool undecided; /* search limit reached: the tolerance may be higher, or the times longer */
+};
+
+/* Returns the profile of each service, for the caller to free, and whether traffic has prices. */
+struct profile *profile_services(struct analysis *a, uint8_t level, bool *ret_priced);
+
+#endif

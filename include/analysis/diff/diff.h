@@ -1,0 +1,64 @@
+/*
+ * diff - compares the results of two files to show the effects of a change.
+ *
+ *	struct diff *d = diff_new(files);
+ *	diff_text(out, d, look);
+ *	bool gate = diff_senses(d) & DIFF_WORSE;
+ *	diff_free(d);
+ *
+ * Services and shards are matched by name, and domains by path. If they were renamed or moved, they
+ * are matched by their replicas. Swapping the files swaps worse and better.
+ */
+#ifndef ANALYSIS_DIFF_DIFF_H
+#define ANALYSIS_DIFF_DIFF_H
+
+#include "analysis/analysis.h"
+#include "base/diag.h"
+#include "yaml/source.h"
+
+enum diff_side { DIFF_OLD, DIFF_NEW, DIFF_SIDES };
+
+/*
+ * Finds shards that have the same findings in both files, so that both checks can skip them. Sets
+ * `ret` to [side][shard], for the caller to free. All are false if the files differ in more than
+ * shards.
+ */
+void diff_unchanged_shards(const struct source *const sources[DIFF_SIDES],
+                           const struct model *const models[DIFF_SIDES], bool *ret[DIFF_SIDES]);
+
+struct diff_file {
+	const char *name;
+	const struct model *model;
+	struct analysis *analysis;        /* of the healthy state */
+	const struct diag_list *findings; /* one for each shard, except for unchanged ones */
+};
+
+struct diff;
+
+/* The data in `files` must stay valid until diff_free. */
+struct diff *diff_new(const struct diff_file files[DIFF_SIDES]);
+void diff_free(struct diff *d);
+
+/*
+ * The result is worse if the failure tolerance of a service or a matched shard is lower at any
+ * level, if a single domain has all copies of a shard now, if there are new errors or warnings, if
+ * a requirement was relaxed, or if writes need fewer in-sync replicas. If both files have the same
+ * shards, it is also worse if single failures of a level break more of them, in total or in the
+ * worst case.
+ */
+enum diff_sense {
+	DIFF_WORSE = 1,
+	DIFF_BETTER = 2,
+	DIFF_CHANGED = 4, /* any difference that is reported */
+};
+unsigned diff_senses(const struct diff *d);
+
+typedef VEC(const struct diag *) diag_pointers;
+/*
+ * Adds the findings of the new file that the old one doesn't have, in their order. They are
+ * borrowed. A finding isn't new if only the domains of its example differ, or if it is less severe
+ * now. Needs no analysis.
+ */
+void diff_new_findings(const struct diff_file files[DIFF_SIDES], diag_pointers *ret);
+
+#endif

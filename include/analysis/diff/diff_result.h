@@ -1,0 +1,126 @@
+/* diff_result - the differences that diff_new() has found, for the code that prints them */
+#ifndef ANALYSIS_DIFF_DIFF_RESULT_H
+#define ANALYSIS_DIFF_DIFF_RESULT_H
+
+#include "analysis/diff/diff.h"
+#include "base/table.h"
+
+#define NO_MATCH UINT32_MAX
+
+/*
+ * Maps numbers of each side to those of the other side. Items without a counterpart have NO_MATCH.
+ */
+typedef uint32_t *match_map[DIFF_SIDES];
+
+/* the number of a renamed domain, service or shard in each file */
+struct rename_pair { uint32_t at[DIFF_SIDES]; };
+
+/* a level at which the failure tolerance of a service changed */
+struct tolerance_change {
+	uint32_t service;  /* service and level of the new file */
+	uint8_t level;
+	int32_t at[DIFF_SIDES][TARGETS];
+};
+
+/* a shard with all copies in one domain of a level, only now (worse) or only before (better) */
+struct copies_change {
+	uint8_t level;     /* of the new file, the widest one; 0: no change */
+	uint8_t sense;
+};
+
+/* a domain whose failure breaks a different number of shards than before */
+struct failure_change {
+	place_id place[DIFF_SIDES]; /* NO_MATCH if it isn't in that file */
+	uint64_t shards[DIFF_SIDES][TARGETS];
+};
+
+struct replica_change {
+	uint32_t shard;                /* of the new file */
+	domain_id place[DIFF_SIDES];   /* NO_MATCH if the replica was added or removed */
+	uint8_t role[DIFF_SIDES];
+};
+
+/* a changed requirement, parameter or shared domain, as text */
+struct setting_change {
+	const char *service;           /* "" for the whole file; `service` and `what` are not clean */
+	const char *what;
+	const char *at[DIFF_SIDES];    /* NULL if not set */
+	bool is_one_of_several;        /* as the failures of `survive`: others can remain */
+	unsigned sense;
+};
+
+/* number of findings with the same code and service */
+struct finding_type {
+	const struct diag *first;
+	uint64_t count;
+};
+
+/*
+ * What renamed domains have in common, in the order in which it is compared: how replicas are
+ * placed in inner domains, the names of inner domains, and the replicas alone.
+ */
+enum content_match { SAME_PLACEMENT, SAME_NAMES, SAME_REPLICAS, CONTENT_MATCHES };
+
+struct diff {
+	struct arena arena;
+	struct diff_file files[DIFF_SIDES];
+	unsigned senses;
+	bool undecided;    /* a search stopped early, so some tolerances may be higher */
+
+	match_map places, services, shards;
+	/* [level of the new file] the same level in the old file, or 0 */
+	uint8_t old_level[MAX_LEVELS + 1];
+	uint8_t new_level[MAX_LEVELS + 1]; /* the reverse */
+	/* number of shards that exist only in one file, by service, and whether there are none */
+	uint64_t *shards_only[DIFF_SIDES];
+	bool same_shards;
+	/* renamed services and shards, recognized by the domains of their replicas */
+	VEC(struct rename_pair) service_renames, shard_renames;
+	/* shards of the old file that have a new name, by hash of service and old name */
+	struct table renamed;
+	VEC(struct rename_pair) renames;
+	VEC(domain_id) domains_only[DIFF_SIDES]; /* only the outermost ones */
+	/* [domain] hashes of the contents, without its own name, when they are first needed */
+	uint64_t *contents[DIFF_SIDES][CONTENT_MATCHES];
+
+	VEC(struct tolerance_change) tolerances;
+	uint8_t *shard_senses;                   /* [shard of the new file] enum diff_sense */
+	/* [service of the new file][is it worse] the widest change of the first such shard */
+	struct tolerance_change (*shard_examples)[2];
+	struct copies_change *copies;            /* [shard of the new file] */
+	/* [shard of the new file] WORSE: one shared domain breaks it only now; BETTER: only before */
+	uint8_t *shared_senses;
+	VEC(struct failure_change) failures;         /* those with the largest increase first */
+	VEC(struct replica_change) moves;
+	VEC(struct setting_change) goals, parameters;
+	VEC(const struct diag *) findings[DIFF_SIDES];  /* only on this side */
+	/* only on this side, without regard to the domains of their examples */
+	VEC(struct finding_type) finding_types[DIFF_SIDES];
+	/* new findings in the new file, without regard to the domains of their examples */
+	diag_pointers new_findings;
+};
+
+static inline const struct model *diff_model(const struct diff *d, enum diff_side side)
+{
+	return d->files[side].model;
+}
+
+static inline const char *name_in(const struct model *m, str_id name)
+{
+	return str_text(m->strings, name);
+}
+
+static inline unsigned senses_of_shard(const struct diff *d, uint32_t shard)
+{
+	return d->shard_senses[shard] | d->copies[shard].sense | d->shared_senses[shard];
+}
+
+/* Returns whether a change of a number is better or worse. `more` says what an increase is. */
+static inline unsigned sense_of_more(int64_t before, int64_t now, enum diff_sense more)
+{
+	return before == now                                  ? 0 :
+	       (now > before) == (more == DIFF_WORSE) ? DIFF_WORSE :
+	                                                        DIFF_BETTER;
+}
+
+#endif

@@ -1,0 +1,212 @@
+/*
+ * latency - computes how long writes and reads take, from the round trips between replicas
+ *
+ * A write starts at the leader. It takes until the replicas that have answered satisfy `ack`. With
+ * `ack: insync`, it takes until all in-sync replicas have answered, and with `ack: leader` it takes
+ * no time. A read takes until the answers satisfy `read`, or with `read_from: one` until enough
+ * members have answered to have the data. The leader's own answer takes no time.
+ *
+ * A slow domain delays each round trip to it, also that between the client and the replica where
+ * the request starts. Writes wait for slow disks, too: see enum disk_use.
+ *
+ * Without a leader, a request can start at any voter that is up. `time` is then for the voter with
+ * the shortest time, and `farthest` for the one with the longest. In fallback mode, the expressions
+ * of the fallback apply, and promoted standbys count as voters.
+ */
+#ifndef ANALYSIS_LATENCY_LATENCY_H
+#define ANALYSIS_LATENCY_LATENCY_H
+
+#include "analysis/analysis.h"
+#include "base/table.h"
+#include "model/ids.h"
+
+/* Returns whether the file sets any round trip. Otherwise, all are typical values. */
+bool has_own_rtt(const struct model *m);
+#include "engine/evaluate.h"
+#include "engine/state.h"
+
+/* ---- rtt ---- */
+
+/*
+ * Round trips between domains, from the `rtt` attributes and `links` of a file, or from defaults.
+ *
+ * The round trip between two places is that of the smallest domain that contains both. For two
+ * replicas in one domain, it is that domain's own. A domain without `rtt` uses that of its level,
+ * or else the default for its level_name_for_network(): rack 0.1 ms, dc 0.5 ms, az 1 ms, region
+ * 1.5 ms, and mostly 80 ms for the root. Levels with other names use the value of the parent
+ * domain, which is an upper limit.
+ *
+ * A link applies to all places in its two domains. If several links apply, the one with the deepest
+ * ends counts, by the sum of both levels, and then the first in the file.
+ */
+
+struct rtts;
+
+/*
+ * Borrows the model, which must be that of the state or of the state before its first step. With a
+ * state, it also has the delays of `slow`. NULL: no domain is slow.
+ */
+struct rtts *rtts_new(const struct model *m, const struct state *s);
+void rtts_free(struct rtts *r);
+/*
+ * Returns the round trip between two domains. If they are the same, returns that between two places
+ * in it.
+ */
+duration rtt_between(const struct rtts *r, domain_id a, domain_id b);
+/*
+ * Returns whether round trips depend only on the levels that two places share. That is so without
+ * links and without domains that have their own `rtt`.
+ */
+bool rtts_by_level(const struct rtts *r);
+
+/* ---- latency ---- */
+
+enum request_kind { REQUEST_WRITE, REQUEST_READ, REQUESTS };
+extern const char *const request_names[REQUESTS]; /* "write", "read" */
+
+struct latency {
+	duration time;     /* DURATION_NONE: the shard doesn't accept the request, or no leader is up */
+	duration farthest; /* longest time without a leader, otherwise equal to `time` */
+	uint16_t from;     /* replica where the request starts */
+	uint16_t by; /* replica with the last answer that is needed; `from` if no other is needed */
+};
+struct shard_latency { struct latency of[REQUESTS]; };
+
+/* Limit for the voters that are tried as starting points if there is no leader. */
+#define LATENCY_COORDINATORS 64
+
+/* Computes the latencies of one shard after a transition. */
+void compute_latency(struct engine *e, const struct rtts *r, uint32_t shard, transition_id s,
+                     struct shard_latency *ret);
+
+/* Returns the latencies of all shards, for the caller to free. NULL: in the healthy state. */
+struct shard_latency *compute_latencies(struct engine *e, const struct state *s);
+
+/* Latencies over all shards of a service. */
+struct latency_summary {
+	uint32_t shards, timed; /* timed: shards with a known time */
+	/* over timed shards; at least half of them take no longer than the median */
+	duration median, worst;
+	uint32_t worst_shard; /* first shard with the worst time, or NO_SHARD */
+};
+void latency_summarize(const struct service *sv, const struct shard_latency *all,
+                       enum request_kind kind, struct latency_summary *ret);
+
+/* ---- slowdown ---- */
+
+/*
+ * Finds failures after which a shard accepts writes, but waits much longer for distant replicas.
+ *
+ * Tries single failures of domains of some levels, or of shared domains, from the start state of
+ * the analysis. Shards of one placement class with the same round trips share the result.
+ */
+
+struct slowdown {
+	struct domain_member_ref death;        /* the failure after which writes take longest */
+	struct latency before, after; /* write latency */
+	bool found;
+};
+
+#define SLOWDOWN_REPLICAS 32 /* larger shards are skipped */
+
+/*
+ * Finds failures of some levels after which writes take `factor` times as long. Set the first four
+ * members. The others cache results.
+ */
+struct slowdowns {
+	struct analysis *a;
+	const struct rtts *rtts;
+	struct level_set levels;
+	uint32_t factor;
+	VEC(struct known_slowdown) all;
+	VEC(duration) round_trips;
+	struct table index;
+};
+
+void slowdowns_release(struct slowdowns *s);
+/* The result is valid until the next call. */
+const struct slowdown *slowdown_of(struct slowdowns *s, uint32_t shard);
+/* Returns the failed place for one shard. */
+place_id slowdown_place(const struct analysis *a, uint32_t shard, const struct slowdown *s);
+
+/* ---- slower ---- */
+
+/*
+ * How much longer writes take because of slow domains, and because of whom.
+ *
+ * A slow domain stops nothing, so nobody may replace it. Writes take longer if it leads, or if
+ * there is no quorum without it. The delay is the time of a write with the marks of `slow`, minus
+ * the time in the same state without them: see analysis/latency/latency.h. A service also waits for
+ * the services that it needs with mode `pass`. The simulated leader stays, however slow it is.
+ *
+ * tests/unit/analysis/latency/test_slow_domains.c compares the results with real clusters.
+ */
+
+enum slower_why {
+	SLOWER_NOT,
+	SLOWER_LEADS,   /* the slow member leads */
+	SLOWER_WAITS,   /* writes wait for its answer */
+	SLOWER_INSTEAD, /* another member that is farther away answers before it */
+	SLOWER_NEEDS,   /* another service is slower */
+	SLOWER_WHYS
+};
+extern const char *const slower_why_names[SLOWER_WHYS];
+
+/* Whether the other members replace the slow one by themselves. */
+enum slower_replaced {
+	REPLACED_NEVER, /* only a person does it */
+	REPLACED_NO,    /* not while it answers within the limit */
+	REPLACED_MAYBE, /* it comes close to the limit, or only its disk exceeds it */
+	REPLACED_YES,
+	REPLACED_VALUES
+};
+extern const char *const slower_replaced_names[REPLACED_VALUES];
+
+/* What makes writes faster. */
+enum slower_help {
+	SLOWER_HELP_NONE,
+	SLOWER_HELP_MOVE,  /* another member leads */
+	SLOWER_HELP_DRAIN, /* the slow domains are shut down */
+	SLOWER_HELPS
+};
+extern const char *const slower_help_names[SLOWER_HELPS];
+
+/* The delay of a service, which is that of its slowest shard. */
+struct slower {
+	duration longer;   /* DURATION_NONE: it accepts no writes */
+	duration farthest; /* without a leader, the delay for clients of the worst member */
+	uint32_t shards;   /* that are slower */
+	uint32_t shard;    /* the slowest, and the first of equals; NO_SHARD if none is slower */
+	bool touched;      /* a slow domain that is up has one of its replicas */
+	enum slower_why why;
+	domain_id of;      /* the slow member; not for SLOWER_NEEDS */
+	domain_id now;     /* only for SLOWER_INSTEAD: the member that answers before it */
+	uint32_t needs;    /* only for SLOWER_NEEDS: the slower service */
+	enum slower_replaced replaced; /* only for SLOWER_LEADS and SLOWER_WAITS */
+	duration limit;    /* after which the others replace it; 0: unknown */
+	enum slower_help help;
+};
+
+/* Returns the delay of each service, [nservices], for the caller to free. */
+struct slower *find_slower_services(const struct state *s);
+/* The same for one shard, without the services that it needs. `r` has the delays of `s`. */
+struct rtts;
+struct slower find_slower_shard(const struct state *s, const struct rtts *r, uint32_t shard);
+
+/* ---- the worst domains ---- */
+
+/* What one slow domain does if no other is slow. */
+struct slow_domain {
+	place_id place;
+	uint32_t shards; /* that are slower; never 0 */
+	duration longer; /* the longest delay */
+};
+typedef VEC(struct slow_domain) slow_domain_list;
+/*
+ * Tries each domain of a level, or LEVEL_SHARED, that is up in the state. Appends those that slow
+ * any shard: most shards first, then the longest delay, then in the order of the file.
+ */
+void find_worst_slow_domains(const struct state *s, uint8_t level, uint32_t late_ms, bool disk,
+                             slow_domain_list *ret);
+
+#endif

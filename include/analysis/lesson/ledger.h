@@ -1,0 +1,80 @@
+/*
+ * ledger - which replica has which of the writes of a lesson.
+ *
+ * The engine decides who leads, who accepts writes and who may acknowledge them. The ledger only
+ * follows numbered writes through these decisions. A write reaches the fewest replicas that can
+ * acknowledge it, and the other reachable ones a slide later. No backup is taken during a lesson.
+ *
+ * It is one possible run, and a verdict is the worst of all. So a write that is lost here is a loss
+ * in the verdict, but a verdict can report a loss when no write was on its way.
+ */
+#ifndef ANALYSIS_LESSON_LEDGER_H
+#define ANALYSIS_LESSON_LEDGER_H
+
+#include "engine/state.h"
+#include "model/lesson.h"
+
+#define FIRST_WRITE 11u     /* the last one before the lesson, which every replica has */
+#define LEDGER_REPLICAS 12u /* at most: a write tries each set of them */
+
+typedef uint32_t replica_set; /* a bit for each replica, in listed order */
+
+enum write_fate {
+	WRITE_CONFIRMED,
+	WRITE_REFUSED,
+	WRITE_OFFLINE, /* only failed machines have it */
+	WRITE_LOST,    /* it was confirmed, and the service has continued without it */
+};
+
+struct ledger_write {
+	uint32_t number;
+	char side; /* 'a', 'b' and so on if several sides have confirmed a write, else '\0' */
+	enum write_fate fate;
+	replica_set holders;
+	domain_id only_on; /* the one replica that has it, or had it when it was lost; or NO_DOMAIN */
+};
+
+/* The replicas that work together. Without a split brain, a shard has one such side. */
+struct ledger_side {
+	replica_set members;
+	uint16_t leader; /* or NO_PEER */
+};
+
+struct shard_ledger {
+	uint32_t shard;
+	VEC(struct ledger_write) writes; /* oldest first */
+	/* the rest is about the state after the last step */
+	uint32_t nreplicas, nsides;
+	domain_id places[LEDGER_REPLICAS];
+	struct ledger_side sides[LEDGER_REPLICAS]; /* the reported one is first */
+	replica_set loggers, backups; /* those that store each write, and those that never do */
+	replica_set empty, failed, stopped;
+	bool accepts_writes;
+};
+
+struct ledger {
+	struct state *state;
+	VEC(struct shard_ledger) shards;
+	uint32_t last_number;
+	bool has_new_write; /* nothing has happened since it was confirmed */
+};
+
+/*
+ * Starts in the healthy state. If a slide writes, it follows each service with data in one shard,
+ * whose replicas are full copies in different places.
+ */
+void ledger_begin(struct ledger *l, struct engine *e);
+void ledger_release(struct ledger *l);
+/* Takes the opening steps of a slide, lets the replicas catch up, and makes the slide's write. */
+void ledger_open_slide(struct ledger *l, const struct lesson_step *slide);
+/* Takes the steps that the slide asks about. */
+void ledger_finish_slide(struct ledger *l, const struct lesson_step *slide);
+
+/* Returns NULL if the ledger doesn't follow this shard. */
+const struct shard_ledger *ledger_of_shard(const struct ledger *l, uint32_t shard);
+/* Returns the replica in a domain, or the empty set. */
+replica_set ledger_replica_at(const struct shard_ledger *sl, domain_id place);
+/* Returns the newest write that any of these replicas has, or NULL. */
+const struct ledger_write *ledger_last_write(const struct shard_ledger *sl, replica_set replicas);
+
+#endif

@@ -1,0 +1,85 @@
+/*
+ * reasons - why a shard has its outcome, as kinds with numbers and names.
+ *
+ *	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
+ *
+ *	list_reasons(&reasons);
+ *	sb_add_reasons(sb, &reasons); (output/words/reason_words.h)
+ */
+#ifndef ANALYSIS_REASONS_REASONS_H
+#define ANALYSIS_REASONS_REASONS_H
+
+#include "analysis/whatif/shard_snapshot.h"
+
+enum reason_kind {
+#define REASON(kind, text) REASON_##kind,
+#include "analysis/reasons/reasons.inc"
+#undef REASON
+	REASON_KINDS
+};
+
+enum about { ABOUT_WRITES, ABOUT_READS, ABOUT_BOTH, ABOUT_ACKS };
+/* What the numbers of a reason count. */
+enum member_noun {
+	NOUN_REPLICA, NOUN_INSTANCE, NOUN_VOTER, NOUN_VOTE, NOUN_IN_SYNC, NOUN_MACHINE, NOUN_PRIMARY,
+	NOUN_ACTIVE_INSTANCE,
+};
+
+/* Members that the text of its kind doesn't use are 0. */
+struct reason {
+	enum reason_kind kind;
+	enum about about;
+	enum member_noun member;
+	uint32_t have, need, of, others;
+	place_id place;
+	struct { uint32_t have, need, of; } there; /* the votes in `place`; `of` only if they suffice */
+	uint8_t level;
+	uint32_t service, shard;
+	const uint32_t *ids; /* places or services, in the arena of the list */
+	uint32_t nids;
+	duration time;
+	const char *text;     /* from the model: a command, or the name of a quorum */
+	bool is_elsewhere;    /* the dependency works on another side of a partition */
+	bool needs_operator;  /* waiting doesn't end it */
+	bool is_of_some_data; /* the system chooses the machines, and this is the worst choice */
+	bool is_of_one_side;  /* of a split brain, as seen from `place` */
+};
+
+struct reason_list {
+	const struct shard_why *why; /* borrowed; its `replicas` may be NULL */
+	VEC(struct reason) all;      /* the most important first, and none twice */
+	struct arena arena;
+};
+void reasons_release(struct reason_list *list);
+
+/* Returns whether the system chooses the machines with a copy. Then each has some of the data. */
+bool has_chosen_machines(const struct model *m, uint32_t shard);
+
+/* Returns whether a shard lacks the votes for writes or reads, whatever its dependencies do. */
+bool lacks_own_quorum(const struct shard_why *why, enum target target);
+
+/* All of the following append to the list. */
+
+/* The complete explanation, which is never empty. */
+void list_reasons(struct reason_list *list);
+/* One part of it, even if nothing is wrong. */
+void list_write_reasons(struct reason_list *list);
+void list_read_reasons(struct reason_list *list);
+void list_data_reasons(struct reason_list *list);
+/* The services of a circular dependency that keeps the shard from starting, if there is one. */
+void list_start_circle(struct reason_list *list, const struct state *s);
+
+/* What the row of a shard in a table leaves open. Needs `replicas`. */
+void list_problem_reasons(struct reason_list *list, const struct state *s,
+                          const struct situation *now);
+/* Why a row says "3 up, needs 2" about five members, if it does. Needs only `model` and `shard`. */
+void list_smaller_quorum(struct reason_list *list, const struct quorum_count *quorum);
+
+/* The failures that led to an outcome, for a finding. */
+struct failed_places { const place_id *at; size_t n; };
+/* Why they stop the shard. */
+void list_stop_reasons(struct reason_list *list, struct failed_places failed);
+/* Why they lose its data. `leader` is the replica that led before them. */
+void list_loss_reasons(struct reason_list *list, struct failed_places failed, uint16_t leader);
+
+#endif

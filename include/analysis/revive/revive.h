@@ -1,0 +1,54 @@
+/* revive - finds what to restore first: the fewest failed places whose return is enough */
+#ifndef ANALYSIS_REVIVE_REVIVE_H
+#define ANALYSIS_REVIVE_REVIVE_H
+
+#include "base/work_limit.h"
+#include "engine/state.h"
+
+#define REVIVALS_MAX 100
+
+/*
+ * The return of one place, the end of a network partition, or an `accept` by which a person starts
+ * the shards of a service.
+ */
+struct revival_part {
+	struct action action; /* heal, join or accept */
+	/* shards that run again with this part and the parts before it, but not without it */
+	uint32_t back;
+};
+
+/*
+ * All parts are taken in one step, or one after the other in this order. The most useful one is
+ * first, and the accepts are last. With `in_turn`, the order is necessary.
+ */
+struct revival {
+	struct revival_part *parts;
+	uint32_t n;
+	uint32_t unsafe; /* shards that run again, but have lost writes or data */
+	uint32_t first_unsafe;
+};
+
+struct revivals {
+	struct arena arena;
+	VEC(struct revival) all; /* sets that save the most data first, then in file order */
+	uint32_t failed;         /* places that can return, and partitions that can end */
+	const uint32_t *shards;  /* [nshards] shards that run again with any of the sets */
+	uint32_t nshards;
+	uint32_t stay_down;      /* shards that stay down even if everything returns */
+	/* Failed places that aren't in a set must wait until its shards run. */
+	bool in_turn;
+	/* False: search limit reached. There is only one set, and a smaller one may be enough. */
+	bool smallest;
+};
+
+/* Returns whether the best set brings something back, and doesn't only start services. */
+static inline bool brings_anything_back(const struct revivals *r)
+{
+	return r->all.len && r->all.at->n && r->all.at->parts->action.verb != VERB_ACCEPT;
+}
+
+/* `w` can end the search, or is NULL. */
+void find_revivals(const struct state *s, struct work_limit *w, struct revivals *ret);
+void revivals_release(struct revivals *r);
+
+#endif

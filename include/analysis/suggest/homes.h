@@ -1,0 +1,34 @@
+/*
+ * homes - the machines that one replica can go to, and the best of them inside any domain
+ *
+ * The order is that of `suggest`: machines on which the shard meets its requirements come first,
+ * then those that are up, that the service can use, and that are emptiest. It only looks at the
+ * shard itself, so it is quick, but it is no verdict: that takes a check of the changed placement.
+ */
+#ifndef ANALYSIS_SUGGEST_HOMES_H
+#define ANALYSIS_SUGGEST_HOMES_H
+
+#include "engine/state.h"
+#include "model/edits.h"
+
+struct homes;
+
+/*
+ * `edit` has the shard and the replica, or NO_DOMAIN in `from` for a new one. They are those before
+ * the first step. Takes time for each domain and each replica. The state must not change meanwhile.
+ */
+struct homes *homes_new(const struct state *s, const struct replica_edit *edit);
+void homes_free(struct homes *h); /* NULL is allowed */
+
+/*
+ * Lists the homes in a domain in the order of the file, including the present one. If replicas are
+ * on a higher level, the only home is the domain around it.
+ */
+void list_homes(const struct homes *h, domain_id within, place_list *ret);
+/* Returns the best one of such a list, which must not be empty. */
+domain_id find_best_home(struct homes *h, const place_list *homes);
+
+/* Returns whether the shard itself would meet its requirements with this home. */
+bool is_good_home(struct homes *h, domain_id home);
+
+#endif

@@ -1,0 +1,146 @@
+/*
+ * suggest - finds the fewest replicas to move so that services meet their requirements
+ *
+ * Requirements are `spread` and `survive`. If a service misses one because of a dependency, the
+ * dependency gets the requirement, too. If the start state has failures, replicas leave the failed
+ * domains, and none moves there or across a partition. Then the moves meet as many requirements as
+ * possible. Data never moves to a machine or a site that only has witnesses or arbiters.
+ */
+#ifndef ANALYSIS_SUGGEST_SUGGEST_H
+#define ANALYSIS_SUGGEST_SUGGEST_H
+
+#include "analysis/analysis.h"
+#include "analysis/load/load.h"
+#include "model/advice.h"
+#include "model/moves.h"
+
+struct suggest_question {
+	uint32_t service; /* NO_SERVICE: all */
+	const uint32_t *shard; /* only this one of the service, or NULL */
+	uint8_t level; /* only move to domains of this level; 0: to the current level of each replica */
+	bool keeps_regions;          /* no replica goes to a region in which its service has none */
+	bool brief;                  /* only the moves: no reasons or latencies */
+	const struct service *goals; /* has the requirements for `service`; NULL: the usual ones */
+};
+
+/* The moves for one shard that misses a requirement. */
+struct shard_moves {
+	uint32_t shard;
+	uint32_t nmoves;
+	const struct replica_move *moves; /* in the order of replicas */
+	bool fewest;                      /* proven: fewer moves aren't enough */
+	/* why some requirements are still missed after the moves; NULL: all are met */
+	const struct infeasibility *why_incomplete;
+	/* only from suggest_leaders(): location of the new leader, and the cost of writes per month */
+	domain_id led_from;
+	double cost_before, cost_after;
+	/* only from suggest_leaders(): the new list, if only followers change places; or NULL */
+	const domain_id *order;
+};
+
+/* Some requirements of a service. */
+struct goal_list {
+	const struct spread_goal **spread;
+	const struct survive_goal **survive;
+	uint32_t nspread, nsurvive;
+};
+
+/*
+ * Proves by counting that no placement meets a single requirement. For `survive`, it counts votes
+ * instead of replicas.
+ */
+struct shortage {
+	bool found;            /* false: there is no such proof; all placements were tried */
+	uint8_t level;
+	uint32_t domains;      /* of the level, with room for replicas */
+	/* in any placement, the `fullest` domains with the most replicas hold at least `in_fullest` */
+	uint32_t fullest, in_fullest;
+	uint32_t total;        /* replicas of the shard */
+	enum target target;    /* for `survive`: first target that breaks if these domains fail */
+	uint32_t votes_left;   /* then */
+	bool all_vote;         /* every replica of the shard has a vote */
+	uint32_t votes_needed; /* for writes; 0: not only the number of votes matters */
+	/* if `level` is LEVEL_SHARED: the shared domain, with `domains` destinations outside of it */
+	uint32_t shared;
+};
+
+/*
+ * Why moves can't meet all requirements. Equal shards share it. No placement meets all of `goals`,
+ * but without any one of them, the others can be met.
+ */
+struct infeasibility {
+	uint32_t shard;    /* first of these shards */
+	bool proven;       /* false: no moves were found, but there may be some */
+	bool crowded_out;  /* there are some, but only to machines that other services move to */
+	bool needs_foreign_machines; /* there are some, but only to machines of other systems */
+	bool needs_witness_site; /* there are some, but they put data where only witnesses are */
+	bool nowhere;      /* no domain is left that replicas can move to */
+	struct goal_list goals;
+	struct shortage shortage;
+	struct lacking_domains lacking;
+	bool can_wait; /* moves help once drained and cut off domains are back */
+	/*
+	 * After failures, or with inherited requirements: the service with only the requirements that
+	 * can be met, and the requirements that can't be met in full. Otherwise NULL.
+	 */
+	const struct service *reduced_service;
+	/* there are too few destinations for all failed replicas, so some stay where they are */
+	bool too_few_destinations;
+	struct goal_list missed;
+};
+
+struct unsolved_shard { uint32_t shard; const struct infeasibility *why; };
+
+/* Write latency over all shards of a service. DURATION_NONE: none accepts writes. */
+struct write_latency { duration typical, worst; };
+struct latency_change { uint32_t service; struct write_latency before, after; };
+
+/*
+ * A service that doesn't survive what it requires before the moves, because a dependency doesn't.
+ */
+struct broken_need { uint32_t service, needed; const char *goal; };
+
+struct suggestions {
+	struct arena arena;
+	VEC(struct broken_need) broken_needs;
+	/*
+	 * Both are in file order. Shards that can't meet all requirements are in `unsolved`. They are
+	 * also in `shards` if moves help in part.
+	 */
+	VEC(struct shard_moves) shards;
+	VEC(struct unsolved_shard) unsolved;
+	VEC(struct latency_change) latencies; /* services whose write latency changes */
+	struct diag_list missed; /* from advise_moves(): what `check` finds afterward, with advice */
+	const char *const *doubts; /* likewise: what is unknown, and decides a requirement */
+	size_t ndoubts;
+	bool of_leaders;                  /* the result is from suggest_leaders() */
+	/* the rest is only from suggest_leaders() */
+	bool unpriced;                    /* the file lacks prices, or traffic */
+	bool knows_load;                  /* the file has loads */
+	bool tried_failures;              /* these were checked after some failure */
+	bool requires_shared;             /* a requirement can keep leaders out of shared domains */
+	uint32_t with_fragments;          /* first service with erasure coding, or NO_SERVICE */
+	/* the machine that must still carry more than it may after a failure, or NO_DOMAIN */
+	domain_id overloaded;
+	struct machine_load load;
+};
+
+/* Returns whether the replicas that haven't failed are too few to have the data of the shard. */
+bool has_nothing_to_copy(const struct state *s, uint32_t shard);
+
+void analysis_suggest(struct analysis *a, const struct suggest_question *q,
+                      struct suggestions *ret);
+/* Appends the moves of a service, or with NO_SERVICE of all. */
+void list_suggested_edits(const struct model *m, const struct suggestions *s, uint32_t service,
+                          edit_list *ret);
+/*
+ * Finds cheaper leaders for all services, or for one. If another leader reduces the cost of a
+ * shard's writes by more than 10%, the two replicas swap places. The requirements stay met as
+ * before. If the file has loads, also finds another order of followers for the shards that keep
+ * their leader: see order_followers(). Leaves out shards with erasure coding, in which each
+ * position of the list has another fragment.
+ */
+void suggest_leaders(struct analysis *a, uint32_t service, struct suggestions *ret);
+void suggestions_release(struct suggestions *s);
+
+#endif

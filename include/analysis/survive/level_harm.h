@@ -1,0 +1,31 @@
+/* level_harm - the worst that the failure of one domain of a level does to a service */
+#ifndef ANALYSIS_SURVIVE_LEVEL_HARM_H
+#define ANALYSIS_SURVIVE_LEVEL_HARM_H
+
+#include "analysis/analysis.h"
+
+/* Each member is the worst of all these failures, so they can come from different ones. */
+struct level_harm {
+	enum condition requests; /* CONDITION_RUNNING unless requests fail */
+	enum condition data;
+	uint32_t waits_for; /* for CONDITION_WAITS */
+	duration pause;     /* of shards that accept writes afterward */
+	duration rpo;
+	place_id place;     /* the first of the worst failures; NO_PLACE if none does harm */
+	bool is_incomplete; /* some failures weren't tried, so it may be worse */
+};
+
+/* What the calls for one analysis share. All but `a` starts as zeros. */
+struct harm_search {
+	struct analysis *a;
+	uint64_t work; /* past a limit, large services with dependencies are no longer simulated */
+};
+
+/*
+ * Writes ret[nlevels]. A level can be LEVEL_SHARED. Loads don't count. Takes time only for the
+ * service and its dependencies.
+ */
+void find_level_harms(struct harm_search *search, uint32_t service, const uint8_t *levels,
+                      size_t nlevels, struct level_harm *ret);
+
+#endif

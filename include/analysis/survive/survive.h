@@ -1,0 +1,173 @@
+/* survive - finds out whether a shard survives a failure, and a counterexample if not */
+#ifndef ANALYSIS_SURVIVE_SURVIVE_H
+#define ANALYSIS_SURVIVE_SURVIVE_H
+
+#include "analysis/analysis.h"
+#include "engine/harm.h"
+
+/*
+ * Failed domains that disprove a requirement. Other domains without replicas of the shard may have
+ * to fail with them.
+ */
+struct counterexample {
+	struct domain_member_ref *units; /* in the memory of the analysis */
+	uint16_t nunits;
+	bool found;
+};
+
+struct survival {
+	/* after any failures of the requirement; true for targets that were not requested */
+	bool holds[TARGETS];
+	struct counterexample broken_by[TARGETS];
+	/* unserved_clients() of each requested target, for all of these failures together */
+	uint64_t unserved[TARGETS];
+	/* failures after which the target still holds, but for fewer clients than at the start */
+	struct counterexample partial_by[TARGETS];
+	duration rpo, rto; /* worst times after any of the failures */
+	struct counterexample rpo_by, rto_by;
+	duration pause; /* the longest RTO after failures that don't stop writes */
+	struct counterexample pause_by;
+	bool undecided; /* search limit reached: `holds` may be wrongly true */
+};
+
+/* Iterates over the terms of all steps of a requirement. */
+#define SURVIVE_TERMS_EACH(term, goal) \
+	ARRAY_EACH(term##_step, (goal)->steps, (goal)->nsteps) \
+		ARRAY_EACH(term, term##_step->terms, term##_step->nterms)
+
+/* Adds the levels that the `survive` requirements of a service name. */
+void survive_levels(const struct service *sv, struct level_set *ret);
+
+/* Returns a requirement for all targets: any `count` domains of a level fail at once. */
+struct level_goal { struct survive_term term; struct survive_step step; struct survive_goal goal; };
+const struct survive_goal *survive_any(struct level_goal *g, uint32_t count, uint8_t level);
+/* The same as the file would require it, so that `may_lose` applies. */
+const struct survive_goal *require_any(struct level_goal *g, uint32_t count, uint8_t level);
+
+/* Returns how much a service may lose without missing a requirement. */
+static inline duration loss_within_goal(const struct model *m, uint32_t service,
+                                        const struct survive_goal *goal)
+{
+	return goal->accepts_loss ? accepted_loss(m, service) : 0;
+}
+/* The same as placement_class_holds(), but also true if all that is lost is within `may_lose`. */
+bool placement_class_meets(const struct analysis *a, const struct placement_class *f, enum target t,
+                           duration may_lose);
+
+/* Returns whether a requirement doesn't apply to a shard because it has too few replicas. */
+static inline bool placement_class_is_exempt(const struct placement_class *f,
+                                             const struct survive_goal *goal)
+{
+	return f->n < goal->min_replicas;
+}
+
+/*
+ * Evaluates one requirement for one placement class. The result is exact unless `undecided` is set.
+ * `f` can be a copy of a class with another `start` and `gone`.
+ */
+void placement_class_survive(struct analysis *a, const struct placement_class *f,
+                             const struct survive_goal *goal, struct survival *ret);
+static inline void analysis_survive(struct analysis *a, uint32_t class,
+                                    const struct survive_goal *goal, struct survival *ret)
+{
+	placement_class_survive(a, analysis_placement_class(a, class), goal, ret);
+}
+
+/*
+ * Appends the domains that fail in one step of a counterexample, for one shard of the placement
+ * class.
+ */
+void add_counterexample_places(const struct analysis *a, uint32_t shard,
+                               const struct counterexample *w, uint8_t step, place_list *ret);
+/* Returns the transition of a shard after all steps of a counterexample. */
+transition_id counterexample_transition(struct analysis *a, uint32_t shard,
+                                        const struct counterexample *w);
+
+/* ---- tolerance ---- */
+
+/*
+ * Computes the failure tolerance: how many domains of a level can fail at the same time without
+ * breaking a service, whichever they are.
+ *
+ * All failures happen in one step from the start state of the analysis. The result is the minimum
+ * over the shards of the service. It is exact: sets of domains with replicas are tried by size, and
+ * equivalent sets only once.
+ */
+
+#define TOLERANCE_NOT_EVEN_HEALTHY (-1) /* broken before anything fails */
+/* still holds if all domains of the level fail; null in JSON */
+#define TOLERANCE_UNBREAKABLE INT32_MAX
+
+struct tolerance {
+	int32_t at[TARGETS][MAX_LEVELS + 1]; /* [target][level], with levels from 1 */
+	bool undecided; /* search limit reached: the tolerance may be higher */
+	/* [level] whether failures there can affect the service; only set by analysis_tolerance() */
+	bool reached[MAX_LEVELS + 1];
+};
+
+void analysis_tolerance(struct analysis *a, uint32_t service, struct tolerance *ret);
+/*
+ * The same for the tolerance that is shown to users, in which local quorums count: failures inside
+ * a datacenter must not end its quorum, because its clients are still there. They fail with it.
+ */
+void analysis_tolerance_for_clients(struct analysis *a, uint32_t service, struct tolerance *ret);
+/* Computes the tolerance of one placement class if dependencies stay as they are at the start. */
+void placement_class_tolerance(struct analysis *a, uint32_t class, struct tolerance *ret);
+/*
+ * Returns whether the failure of `term.count` domains of a level, or of shared domains, can take a
+ * replica of the service or of a service that it depends on. A replica that is placed above the
+ * level fails only with all that is in its domain.
+ */
+bool failure_reaches(struct analysis *a, uint32_t service, struct survive_term term);
+
+/* ---- cutsets ---- */
+
+/*
+ * Finds the minimal cut sets of a shard: minimal sets of domains whose failure breaks it.
+ *
+ * A set can contain domains of several levels, and shared domains. No proper subset breaks the
+ * shard, so no domain of a set is inside another one. Shards of one placement class share the work,
+ * unless their service has dependencies. Failures happen in the start state of the analysis.
+ *
+ * 	struct cut_finder *f = cut_finder_new(a, TARGET_WRITES, &levels, 3);
+ * 	cut_finder_shard(f, shard, &cuts);	// invalidates the previous result
+ * 	cut_finder_free(f);
+ */
+
+#define CUTS_MAX_SIZE 8 /* domains in a set */
+
+struct cut_set {
+	/* by level from the top, with shared domains last; then in byte order of their paths */
+	place_id domains[CUTS_MAX_SIZE];
+	uint8_t size;
+};
+
+/* Number of sets whose domains have these levels. */
+struct cut_count {
+	uint8_t levels[CUTS_MAX_SIZE]; /* LEVEL_SHARED is last */
+	uint8_t size;
+	uint64_t cuts;
+};
+
+struct cut_sets {
+	/* by size, then by levels, then in byte order of their paths */
+	const struct cut_set *sets;
+	size_t nsets;
+	const struct cut_count *counts; /* in the same order */
+	size_t ncounts;
+	uint32_t complete; /* all sets up to this size were found; there are no larger ones in `sets` */
+	bool broken_at_start;      /* the shard is broken at the start, so there are no sets */
+};
+
+struct cut_finder;
+
+/* Finds sets of up to `max` domains, from 1 to CUTS_MAX_SIZE. */
+struct cut_finder *cut_finder_new(struct analysis *a, enum target target,
+                                  const struct level_set *levels, uint32_t max);
+void cut_finder_free(struct cut_finder *f);
+/* The result is valid until the next call. */
+void cut_finder_shard(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);
+/* The same without `sets`. That takes no time for each set if the placement class decides them. */
+void cut_finder_count(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);
+
+#endif

@@ -1,0 +1,18 @@
+/* leaders - who leads a shard, as replica_state_of() sees it. */
+#ifndef ANALYSIS_WHATIF_LEADERS_H
+#define ANALYSIS_WHATIF_LEADERS_H
+
+#include "engine/state.h"
+
+struct leaders {
+	uint16_t known[MAX_SIDES]; /* replicas; in a split brain, each side has one */
+	uint8_t nknown;
+	bool is_elected; /* one more was elected, and nobody can foresee which */
+};
+
+/* `why` is the result of explain_shard(). */
+struct leaders leaders_of(const struct state *s, const struct shard_why *why);
+struct leaders find_leaders(const struct state *s, uint32_t shard);
+bool is_known_leader(const struct leaders *l, uint32_t replica);
+
+#endif

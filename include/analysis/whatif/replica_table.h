@@ -1,0 +1,125 @@
+/*
+ * replica_table - the replicas of all shards as a table: domains across, services down.
+ *
+ * Shards of a service share a row if they have the same replicas in each column, and the same
+ * situation. It doesn't matter which of the replicas leads. Filling a table takes one pass over all
+ * replicas, which can be interrupted.
+ */
+#ifndef ANALYSIS_WHATIF_REPLICA_TABLE_H
+#define ANALYSIS_WHATIF_REPLICA_TABLE_H
+
+#include "analysis/whatif/shard_snapshot.h"
+
+/* ---- columns: replica_columns.c ---- */
+
+struct column_range { uint32_t first, last; };
+struct replica_columns {
+	domain_id within;        /* ROOT, or the only domain whose parts have columns */
+	uint8_t level;
+	/*
+	 * The domains of the level, and machines above it. If there are domains outside of `within`,
+	 * they have the last column, whose domain is NO_DOMAIN.
+	 */
+	VEC(domain_id) all;
+	struct column_range *of; /* [ndomains]; a domain above the level has several columns */
+};
+void replica_columns_init(struct replica_columns *c, const struct model *m, domain_id within,
+                          uint8_t level);
+void replica_columns_release(struct replica_columns *c);
+/*
+ * Sets ret[level] to the number of columns that the parts of `within` have at each level. A level
+ * divides nothing if it has as many as the one above it.
+ */
+void count_columns(const struct model *m, domain_id within, uint32_t ret[MAX_LEVELS + 1]);
+
+/* ---- rows: replica_table.c ---- */
+
+/* Why a machine that is up does its work badly. */
+enum strain { STRAIN_NONE, STRAIN_SLOW, STRAIN_OVERLOADED, STRAINS };
+
+/* What a table is made of. It borrows all of it. The arrays may be NULL. */
+struct replica_source {
+	const struct state *state;
+	const struct replica_columns *columns;
+	const bool *flagged;    /* [nshards] shards that share no row with the others */
+	const uint32_t *groups; /* [nshards] only shards with the same number share a row */
+	const uint8_t *strains; /* [ndomains] enum strain */
+	const uint16_t *sides;  /* [ndomains] see engine/network/partition_sides.h */
+	bool picks_winners;     /* of elections, although another replica could have won */
+};
+
+struct replica_row {
+	uint32_t service;
+	uint32_t first, nshards; /* the first of its shards, and their number */
+	uint32_t situation;      /* see row_situation */
+	bool flagged;
+	bool is_crowded;         /* two replicas of its first shard are in the same column */
+	/*
+	 * Its shards have the same situation, but not the same cells. A service gets such rows when it
+	 * has too many others.
+	 */
+	bool is_mixed;
+	bool same_machines;      /* all of its shards list the same machines */
+	bool same_leaders;       /* all have their leader in the same column */
+};
+
+/* A column with the last standby or backup of some shard. */
+struct last_reserve { uint32_t service; enum replica_state state; };
+
+struct replica_table {
+	struct replica_source source;
+	const struct model *model;
+	VEC(struct replica_row) rows;         /* by service, in the order of their first shards */
+	uint32_t *row_of;                   /* [nshards] */
+	struct last_reserve *last_reserves; /* [columns]; the service is NO_SERVICE for none */
+	uint32_t nfilled;                   /* shards that have their row */
+	struct table_filler *filler;        /* private */
+};
+
+/* Starts an empty table. It is valid while the source doesn't change. */
+void replica_table_begin(struct replica_table *t, const struct replica_source *source);
+/* Adds shards, and subtracts the work from *budget. Returns whether there are more. */
+bool replica_table_fill(struct replica_table *t, uint32_t *budget);
+void replica_table_release(struct replica_table *t);
+
+const struct situation *row_situation(const struct replica_table *t, const struct replica_row *row);
+/* Returns the enum replica_state of each replica of a shard that has its row. */
+const uint8_t *table_replica_states(const struct replica_table *t, uint32_t shard);
+
+/* ---- cells: replica_marks.c ---- */
+
+/* Replicas that a cell shows as one mark. */
+struct replica_mark {
+	struct column_range columns;
+	enum replica_state state;
+	enum strain strain;
+	uint32_t count;
+	domain_id place; /* in the first shard; NO_DOMAIN for a count */
+	bool is_partial; /* in some of the shards, it serves nothing */
+};
+typedef VEC(struct replica_mark) replica_marks;
+
+/* Returns a hash of the columns and roles of a shard's replicas. No step but `add` changes it. */
+uint64_t hash_placement(const struct replica_table *t, uint32_t shard);
+/* Lists a mark for each replica of the first of `n` rows with the same placement, by column. */
+void list_row_marks(const struct replica_table *t, const uint32_t *rows, size_t n,
+                    replica_marks *ret);
+/*
+ * Counts the replicas of all shards in `n` rows, by column and state. Leaders count as
+ * REPLICA_UP.
+ */
+void count_row_marks(const struct replica_table *t, const uint32_t *rows, size_t n,
+                     replica_marks *ret);
+
+/* A domain with several of a shard's voters, whose failure alone would stop the healthy shard. */
+struct crowded_domain { domain_id domain; uint32_t voters, of; };
+/*
+ * Finds such a column for the first shard of a row. Only counts a shard that can spare a replica
+ * and uses other columns, too. `domain` is NO_DOMAIN if there is none.
+ */
+struct crowded_domain find_crowded_column(const struct replica_table *t,
+                                          const struct replica_row *row);
+/* The same for any place, and for a shard with all of its voters there, too. */
+struct crowded_domain count_crowd(const struct state *s, uint32_t shard, place_id p);
+
+#endif

@@ -1,0 +1,60 @@
+/* shard_snapshot - what a table says about a shard: its replicas, its quorum, and its outcome. */
+#ifndef ANALYSIS_WHATIF_SHARD_SNAPSHOT_H
+#define ANALYSIS_WHATIF_SHARD_SNAPSHOT_H
+
+#include "engine/quorum_count.h"
+
+/* What a replica is now. The last four serve nothing. */
+enum replica_state {
+	REPLICA_LEADS,
+	REPLICA_UP,        /* votes and has the data */
+	REPLICA_WITNESSES, /* a witness or an arbiter: votes without the data */
+	REPLICA_FOLLOWS,   /* a standby or a learner */
+	REPLICA_BACKS_UP,
+	REPLICA_BEHIND,    /* up, but not in sync: stale, empty, or no member any more */
+	REPLICA_CUT_OFF,   /* up, but on a side of a partition that doesn't count */
+	REPLICA_WAITS,     /* its machine is up, but it is stopped, or can't start */
+	REPLICA_SHUT_DOWN,
+	REPLICA_FAILED,
+	REPLICA_STATES
+};
+
+static inline bool serves_nothing(enum replica_state state)
+{
+	return state >= REPLICA_CUT_OFF;
+}
+
+struct situation {
+	struct outcome outcome;
+	/* with TROUBLE_WAITS, and with what the parts of its service lack in reserve */
+	trouble_set troubles;
+	struct quorum_count quorum;
+	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
+	uint32_t limited_by; /* the dependency because of which some requests fail, or NO_SERVICE */
+	bool is_stateless;
+	bool leader_is_guessed; /* an election has chosen it, and another replica could have won */
+	bool side_is_guessed; /* as in struct shard_why */
+	/* in a partition, a replica on the reported side, and one on a second side that writes */
+	uint16_t speakers[2]; /* NO_PEER for none */
+};
+
+/* `why` is the result of explain_shard for a shard of the state. */
+struct situation situation_of(const struct state *s, const struct shard_why *why);
+struct situation situation_of_shard(const struct state *s, uint32_t shard);
+/* Returns a key that shards of the service `sv` only share if their situations are equal. */
+uint64_t situation_key(const struct state *s, const struct service *sv, uint32_t shard);
+/* With a replication factor, replica `i` is a machine, which only is up, cut off or down. */
+enum replica_state replica_state_of(const struct state *s, const struct shard_why *why,
+                                    const struct situation *now, uint32_t i);
+/*
+ * Returns a hash of all that a table says about a situation, except for the pause of a shard that
+ * accepts writes: that depends on whether its leader has failed.
+ */
+uint64_t situation_hash(const struct situation *now);
+
+static inline enum condition condition_of_situation(const struct situation *now)
+{
+	return condition_of(now->troubles);
+}
+
+#endif

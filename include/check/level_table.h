@@ -1,0 +1,84 @@
+/*
+ * level_table - services against levels: the worst single failure, and whether it is acceptable
+ *
+ *	If one fails  rack          az
+ *	etcd          pauses 2 s    ✕ DOWN
+ *	└ pg          loses 30 s    ✕ WAITS
+ *	kafka         pauses 9 s    ✓ pauses 9 s
+ *
+ *	CLEANUP(level_table_release) struct level_table t;
+ *
+ *	level_table_begin(&t, analysis, results);
+ *	level_table_add_row(&t, service);      for any services of the file, at any time
+ *	level_table_nest(&t);                  optional
+ */
+#ifndef CHECK_LEVEL_TABLE_H
+#define CHECK_LEVEL_TABLE_H
+
+#include "analysis/survive/level_harm.h"
+#include "check/requirement_results.h"
+#include "output/document/document.h"
+
+enum { MOST_LEVEL_COLUMNS = MOST_ANSWER_COLUMNS - 1 };
+
+/* From best to worst. Only LEVEL_IN_DOUBT also occurs without a requirement. */
+enum level_mark { LEVEL_UNMARKED, LEVEL_MET, LEVEL_IN_DOUBT, LEVEL_MISSED, LEVEL_MARKS };
+
+struct level_cell {
+	struct level_harm harm;
+	enum level_mark mark;
+	const struct doubt *doubt; /* under whose reading it is worse, or NULL */
+};
+
+struct level_row {
+	uint32_t service;
+	uint8_t depth; /* it waits for the last row with a smaller depth */
+	struct level_cell cells[MOST_LEVEL_COLUMNS];
+};
+
+struct level_table {
+	const struct model *model;
+	const struct requirement_results *results; /* NULL: no requirement is marked */
+	uint8_t levels[MOST_LEVEL_COLUMNS];        /* the narrowest first, and LEVEL_SHARED last */
+	uint8_t nlevels;
+	VEC(struct level_row) rows;
+	struct harm_search search;
+};
+
+/* ---- level_table.c ---- */
+
+/* Borrows its arguments. Failures happen in the start state of the analysis. */
+void level_table_begin(struct level_table *ret, struct analysis *a,
+                       const struct requirement_results *results);
+void level_table_release(struct level_table *t);
+/* Takes time for the service and its dependencies. The result is valid until the rows change. */
+const struct level_row *level_table_add_row(struct level_table *t, uint32_t service);
+/* Moves each row below the one that it waits for. */
+void level_table_nest(struct level_table *t);
+/*
+ * Marks the cells of all rows that stop or lose data only under an open doubt. That takes an
+ * analysis for each kind of doubt, so large models, and those after steps, are left as they are.
+ */
+void level_table_mark_doubts(struct level_table *t);
+/* Returns whether a mark in the row of its service stands for a result. */
+bool is_marked_in_row(const struct level_table *t, const struct level_row *row,
+                      const struct requirement_result *r);
+
+/* ---- level_words.c ---- */
+
+#define LEVEL_TABLE_TITLE "If one fails"
+
+/* From longest to shortest: "loses 30 s, pauses 40 s", "loses 30 s", and times without "pauses". */
+enum level_form { LEVEL_FORM_FULL, LEVEL_FORM_WORST, LEVEL_FORM_SHORT, LEVEL_FORMS };
+
+/* Adds the words of a cell, without its mark. */
+void sb_add_level_cell(struct strbuf *sb, const struct level_table *t, const struct level_row *row,
+                       unsigned column, enum level_form form);
+/* Returns a text of one cell, which is blank for LEVEL_UNMARKED. */
+const char *level_mark_text(enum level_mark mark, bool is_ascii);
+enum tone level_cell_tone(const struct level_cell *cell);
+/* Adds the headings and the rows to an answer, in the longest form that fits into `width` cells. */
+void answer_level_table(struct answer_form *a, const struct level_table *t, int width,
+                        bool is_ascii);
+
+#endif

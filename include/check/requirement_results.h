@@ -1,0 +1,56 @@
+/*
+ * requirement_results - whether each requirement of a file is met.
+ *
+ * The rules set a result where they find it. So it doesn't depend on which findings are reported: a
+ * requirement stays missed if its finding is suppressed, merged with another one or not selected.
+ */
+#ifndef CHECK_REQUIREMENT_RESULTS_H
+#define CHECK_REQUIREMENT_RESULTS_H
+
+#include "check/rule_list.h"
+#include "model/unknowns.h"
+
+enum requirement_status {
+	REQUIREMENT_MET, REQUIREMENT_IN_DOUBT, REQUIREMENT_MISSED, REQUIREMENT_STATUSES
+};
+
+struct requirement_result {
+	uint32_t service;
+	/*
+	 * its number as in output/words/requirement_words.h; the load goals of the service follow these
+	 */
+	uint32_t item;
+	enum requirement_status status;
+	const char *reason; /* a few words, such as "stops with rack-1"; NULL if it is met */
+	bool is_implicit;   /* a load goal that the file doesn't list: it only counts if it isn't met */
+};
+
+struct requirement_results {
+	VEC(struct requirement_result) all; /* by service and item */
+	uint32_t *first;                    /* [nservices + 1] in `all` */
+	/* open doubts about shards that the model may lack: no requirement was checked for these */
+	VEC(const struct doubt *) unseen;
+	struct arena arena;
+};
+
+/* Lists the requirements of a model, all as met. */
+void requirement_results_begin(struct requirement_results *ret, const struct model *m);
+void requirement_results_release(struct requirement_results *r);
+static inline struct requirement_result *result_of(const struct requirement_results *r,
+                                                   uint32_t service, uint32_t item)
+{
+	return &r->all.at[r->first[service] + item];
+}
+static inline bool requirement_counts(const struct requirement_result *r)
+{
+	return !r->is_implicit || r->status != REQUIREMENT_MET;
+}
+/* Adds a requirement in the words of the file: "survive az (writes)". */
+void sb_add_checked_requirement(struct strbuf *sb, const struct model *m,
+                                const struct requirement_result *r);
+
+/* Does the same as check_model(), and makes the results worse by what it finds. */
+void check_requirements(struct analysis *a, enum check_detail detail, const bool *left_out,
+                        struct diag_list *diags, struct requirement_results *results);
+
+#endif

@@ -1,0 +1,42 @@
+/* rule_list - the table of rules, and the findings of `faultline check` */
+#ifndef CHECK_RULE_LIST_H
+#define CHECK_RULE_LIST_H
+
+#include "analysis/analysis.h"
+#include "base/diag.h"
+
+struct rule {
+	const char *code;       /* such as "FL201" */
+	enum severity severity;
+	const char *title;      /* one line, such as "a service does not survive a required failure" */
+	const char *meaning;    /* paragraphs for `faultline explain` */
+	const char *example;    /* part of a file that violates the rule */
+	const char *remedy;     /* how to fix it */
+};
+/* ordered by code, including file errors (FL0xx); ends with a NULL code */
+extern const struct rule rules[];
+const struct rule *rule_by_code(const char *code); /* ignores case; can return NULL */
+#define CODE_AS_FOUND "FL416" /* the scenario 'as-found' breaks shards */
+
+/*
+ * One finding for each cause, with a count and examples; or one for each shard.
+ *
+ *    CHECK_UNIDENTIFIED   for each shard, without `identity`, which only fingerprints need
+ *    CHECK_WITHOUT_TEXTS  the same findings in the same order, but those about shards have no
+ *                         texts, which take most of the time
+ */
+enum check_detail { CHECK_MERGED, CHECK_EACH_SHARD, CHECK_UNIDENTIFIED, CHECK_WITHOUT_TEXTS };
+
+/*
+ * Checks all services and adds the findings, unsorted. `left_out`: shards to report no findings
+ * for, indexed by shard. It is NULL for none, and with CHECK_MERGED.
+ */
+void check_model(struct analysis *a, enum check_detail detail, const bool *left_out,
+                 struct diag_list *diags);
+/*
+ * Merges findings for single shards that have the same cause into one with a count and examples.
+ * `each` must be sorted and outlive `ret`.
+ */
+void merge_findings(const struct diag_list *each, struct diag_list *ret);
+
+#endif

@@ -1,0 +1,18 @@
+/* degraded_cluster - findings of a cluster that was exported with something down */
+#ifndef CHECK_RUN_DEGRADED_CLUSTER_H
+#define CHECK_RUN_DEGRADED_CLUSTER_H
+
+#include "check/requirement_results.h"
+#include "check/rule_list.h"
+#include "output/export_status.h"
+
+/*
+ * Adds the findings of a cluster that was exported with something down: those of its healthy state,
+ * errors for shards that lost writes, reads or data, and warnings for requirements that are missed
+ * only at the moment.
+ */
+void check_degraded(struct analysis *healthy, struct analysis *degraded,
+                    const struct export_status *now, enum check_detail detail,
+                    struct diag_list *diags, struct requirement_results *results);
+
+#endif

@@ -1,0 +1,53 @@
+/* git - reads files at a git revision */
+#ifndef GIT_GIT_H
+#define GIT_GIT_H
+
+#include "base/mem.h"
+#include "base/strbuf.h"
+
+enum git_answer {
+	GIT_FOUND,
+	GIT_ABSENT,  /* the revision has no such file */
+	GIT_OUTSIDE, /* a link led out of the repository */
+	GIT_FAILED,  /* no repository, no such revision, or no git */
+};
+
+struct git_file {
+	const char *path;   /* as given, or the target if links were followed */
+	struct strbuf text;
+	struct strbuf why;  /* for GIT_FAILED: a clean sentence */
+};
+
+struct git_repository {
+	const char *top;  /* real path of the work tree */
+	const char *path; /* path of the requested file, relative to `top` */
+	bool set;         /* set by git's environment variables, because there is no .git */
+};
+
+/* Runs git at the top of a repository and adds its output to `ret`. Returns false if it fails. */
+bool git_run(const struct git_repository *r, const char *const *arguments,
+             struct strbuf *ret, struct strbuf *ret_why);
+
+bool is_yaml_file(const char *path);
+
+/* Finds the repository of a file. Returns false with a clean sentence if there is none. */
+bool git_repository_of(const char *path, struct arena *a, struct git_repository *ret,
+                       struct strbuf *ret_why);
+
+/*
+ * Returns a file's path for messages: relative to the working directory if it is inside, else
+ * absolute.
+ */
+const char *git_name_of(const struct git_repository *r, const char *path, struct arena *a);
+
+/*
+ * Reads a file at a revision. `path` is a path in the file system. A file in a submodule is read at
+ * the commit that the repository of the working directory has for it. Strings belong to the arena.
+ * `ret` must be zeroed, and released in any case.
+ */
+enum git_answer git_show(const char *revision, const char *path, struct arena *a,
+                         struct git_file *ret);
+
+void git_file_release(struct git_file *f);
+
+#endif

@@ -1,0 +1,39 @@
+/*
+ * stops - finds the actions that stop replicas, as few as possible.
+ *
+ * A broker that restarted can lag in thousands of partitions. If it lags in all that it has, a
+ * single action stops all of its replicas.
+ */
+#ifndef IMPORT_INVENTORY_STOPS_H
+#define IMPORT_INVENTORY_STOPS_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/mem.h"
+
+#define EVERY UINT32_MAX /* all shards of a service, or all places of a shard */
+
+enum stop_effect {
+	KEEPS_RUNNING,
+	MUST_STOP,
+	CAN_STOP, /* it was down, and not in sync with the others */
+};
+
+struct stoppable_replica {
+	uint32_t service, shard, place;
+	enum stop_effect effect;
+};
+
+/* The action `stop SERVICE[/SHARD] [PLACE]`. `shard` and `place` can be EVERY. */
+struct found_stop { uint32_t service, shard, place; };
+typedef VEC(struct found_stop) stop_list;
+
+/*
+ * Appends the actions for these replicas. Those of a service must be adjacent, and so must those of
+ * a shard. Places have numbers below `nplaces`.
+ */
+void find_stops(const struct stoppable_replica *replicas, size_t n, uint32_t nplaces,
+                stop_list *ret);
+
+#endif

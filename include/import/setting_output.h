@@ -1,0 +1,43 @@
+/*
+ * setting_output - finds settings in what the commands of `faultline explain FILE --commands` print
+ *
+ * The value of a setting follows its name on the line, after blanks, quotes, =, :, | or ",";
+ * otherwise, it is the next line. Lines such as "+ psql" or "$ psql" are commands, and "+ : shop
+ * orders" begins the output for these services.
+ */
+#ifndef IMPORT_SETTING_OUTPUT_H
+#define IMPORT_SETTING_OUTPUT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct assumed_setting;
+struct model;
+
+enum setting_answer {
+	SETTING_UNKNOWN,  /* no command showed it */
+	SETTING_EXPECTED,
+	SETTING_DIFFERS,
+	SETTING_MISSING,  /* its command ran, but didn't print it, although it should */
+};
+
+#define LONGEST_SETTING 80
+struct setting_in_output {
+	char value[LONGEST_SETTING]; /* the first unexpected one, or the last one; maybe shortened */
+	uint32_t line, col;          /* of the name; line 0 if there is none */
+};
+
+/* Returns whether a text is such output, and not an export that `import` supports. */
+bool is_setting_output(const char *text, size_t len);
+/*
+ * Returns the next line after this one that begins the output for services of which the model has
+ * none, or 0.
+ */
+uint32_t next_unknown_service(const char *text, size_t len, const struct model *m, uint32_t after);
+/* If a setting occurs several times, all values must be expected. */
+enum setting_answer find_setting_in_output(const char *text, size_t len, const struct model *m,
+                                           uint32_t service, const struct assumed_setting *a,
+                                           struct setting_in_output *ret);
+
+#endif

@@ -1,0 +1,12 @@
+/* exit_status - the exit statuses of all commands */
+#ifndef IO_EXIT_STATUS_H
+#define IO_EXIT_STATUS_H
+
+enum { EXIT_OK = 0, EXIT_FINDINGS = 1, EXIT_USAGE = 2, EXIT_IO = 3, EXIT_STOPPED = 4 };
+
+static inline int worse_status(int a, int b)
+{
+	return a > b ? a : b;
+}
+
+#endif

@@ -1,0 +1,32 @@
+/*
+ * file_replacement - replaces a file that the user has asked to change, by renaming a complete new
+ * one
+ *
+ * Unlike an output file, it is never overwritten in place. It takes two steps, so that several
+ * files can be prepared before any of them changes.
+ */
+#ifndef IO_FILE_REPLACEMENT_H
+#define IO_FILE_REPLACEMENT_H
+
+#include <stdbool.h>
+
+#include "base/strbuf.h"
+
+struct replacement {
+	char *path;              /* without links, so that these stay */
+	struct strbuf temporary; /* empty if there is no such file */
+};
+
+/* Returns what a new file in its place would lose, as in "its owner"; or NULL. */
+const char *lost_by_replacement(const char *path);
+
+/*
+ * Writes the text to disk beside an existing file, with its owner and permissions. Returns false
+ * with errno. The caller releases `r` in any case.
+ */
+bool replacement_prepare(struct replacement *r, const char *path, const char *text, size_t len);
+bool replacement_commit(struct replacement *r); /* returns false with errno */
+/* Deletes the new file unless it was committed. Keeps errno. */
+void replacement_release(struct replacement *r);
+
+#endif

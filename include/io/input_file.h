@@ -1,0 +1,27 @@
+/*
+ * input_file - reads the files that a command line names
+ *
+ * Standard input, FIFOs and pipes such as <(COMMAND) can be read only once, but commands read some
+ * files again, for example after detecting their format. These functions keep the text of a pipe
+ * that is needed again. Commands use them instead of source_read.
+ */
+#ifndef IO_INPUT_FILE_H
+#define IO_INPUT_FILE_H
+
+#include <sys/stat.h>
+
+#include "yaml/source.h"
+
+/* Returns whether a path leads to a file of this type, such as S_IFREG. */
+bool is_of_type(const char *path, mode_t type);
+
+/* Returns whether a file can be read only once. */
+bool is_pipe(const char *path);
+/* Like source_read, but also returns the text that was kept of a pipe. */
+bool read_named_file(struct source *ret, const char *path, const char **ret_why);
+/* Releases a file that will be read again, and keeps the text of a pipe for that. */
+void return_named_file(struct source *file, const char *path);
+/* Like read_named_file, for a file that applies to several placements and is read for each. */
+bool read_shared_file(struct source *ret, const char *path, const char **ret_why);
+
+#endif

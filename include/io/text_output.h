@@ -1,0 +1,29 @@
+/*
+ * text_output - standard output and standard error for text, in which no line is a command for CI
+ */
+#ifndef IO_TEXT_OUTPUT_H
+#define IO_TEXT_OUTPUT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdio.h>
+
+/*
+ * Standard output and standard error for text. GitHub and Azure run lines such as "::error::x" and
+ * "##[error]x" in a log as commands, so these are written as ":\x3aerror::x" and "##\x5berror]x".
+ * They can be mixed with stdout and stderr.
+ */
+FILE *text_output(void);
+FILE *text_errors(void);
+/*
+ * Returns text_output(), or stdout if the command's --format is one for programs, whose output must
+ * be exact.
+ */
+FILE *result_output(void);
+/* Called before the command runs. `is_data` says that its format is one for programs. */
+void choose_result_output(bool is_data);
+
+/* Prints a text of several lines to standard output, without control characters. */
+void print_clean(const char *text, size_t len);
+
+#endif

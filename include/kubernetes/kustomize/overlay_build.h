@@ -1,0 +1,66 @@
+/* overlay_build - runs Kustomize on an overlay, and traces what it built back to the files */
+#ifndef KUBERNETES_KUSTOMIZE_OVERLAY_BUILD_H
+#define KUBERNETES_KUSTOMIZE_OVERLAY_BUILD_H
+
+#include "kubernetes/kustomize/kustomizations.h"
+
+/* ---- overlay_build.c ---- */
+
+bool has_kustomize(void);
+
+enum build_result { BUILD_DONE, BUILD_FAILED, BUILD_NO_TOOL, BUILD_STOPPED };
+
+/*
+ * Sets `ret` to the output, or adds the reason of BUILD_FAILED to `why`. Nothing that the overlay
+ * includes may have an obstacle.
+ */
+enum build_result build_overlay(const struct kustomization *overlay, struct work_limit *work_limit,
+                                struct source *ret, struct strbuf *why);
+
+/* ---- overlay_inputs.c ---- */
+
+/* A file, or a patch that is written as a text in one. */
+struct origin_file {
+	const char *path;
+	struct source source;
+	struct yaml_tree tree;
+	enum origin_role { ORIGIN_RESOURCE, ORIGIN_PATCH, ORIGIN_KUSTOMIZATION } role;
+	const struct origin_file *outer; /* the file that has the text, or NULL */
+	struct src_pos outer_pos;
+};
+
+/* A value that a kustomization writes into resources. */
+struct override {
+	const struct origin_file *file;
+	const char *kind, *name, *labels; /* select the resources; NULL: any */
+	bool has_other_conditions;        /* so it may leave out some of them */
+	const char *field;                /* where it writes: "spec/replicas", or "" for the top */
+	char separator;                   /* of `field` */
+	const struct yaml_node *value;
+	bool is_copy; /* `value` is only the instruction to copy another field */
+};
+
+/* The output of a build, and what went into it. */
+struct origins {
+	struct yaml_tree built;
+	VEC(struct origin_file *) files; /* in the order of their roles */
+	VEC(struct override) overrides;  /* in the order in which Kustomize applies them */
+};
+
+/* `parts` are the overlay, and then all that it includes. */
+void origins_read(struct origins *ret, const struct source *built, const kustomization_list *parts);
+void origins_release(struct origins *o);
+
+/* ---- overlay_origins.c: both take a position in the output ---- */
+
+struct value_origin {
+	const struct origin_file *file; /* NULL: unknown */
+	struct src_pos pos;
+};
+
+/* Returns the place that has set the value, or else the closest one in its resource. */
+struct value_origin find_origin(const struct origins *o, struct src_pos pos);
+/* Returns the closest place in a manifest, even if a kustomization overrides its value. */
+struct value_origin find_in_manifests(const struct origins *o, struct src_pos pos);
+
+#endif

@@ -1,0 +1,43 @@
+/* pods_needed - how many pods of a workload must be up, for manifests and for exports */
+#ifndef KUBERNETES_PODS_PODS_NEEDED_H
+#define KUBERNETES_PODS_PODS_NEEDED_H
+
+#include "kubernetes/pods/pod_system.h"
+
+/* With at least so many zones, a workload has to survive the failure of one by default. */
+#define ZONES_TO_SURVIVE_ONE 3u
+
+/* How many copies a system has of each part of its data. */
+struct data_copies {
+	const char *system;            /* for which this is true */
+	uint32_t copies;               /* 0: not known */
+	uint32_t quorum;               /* of these that must be up */
+	bool ignores_zones;            /* the system is known to put them on any pods */
+	bool is_complete;              /* nothing else decides which pods have which data */
+	const char *source;            /* "max-replicas = 1"; NULL for the system's default */
+	const char *remedy;            /* how to let it lose more pods, or NULL */
+};
+
+/* Returns what a system has by default. Its quorum is 0 if that isn't known. */
+struct data_copies usual_copies_of(struct pod_product product);
+/* Whether any pods that fail together can have copies of the same data. */
+bool can_be_any_pods(const struct data_copies *data, uint32_t replicas, bool zone_fails);
+/* Returns how many pods have to be up for their votes. */
+uint32_t pods_for_votes(enum member_need need, uint32_t replicas);
+/*
+ * Returns how many pods have to be up so that each part of the data has its quorum. `zones` is the
+ * number of zones, of which one fails, or 0 if nodes fail.
+ */
+uint32_t pods_for_copies(const struct data_copies *data, uint32_t replicas, uint32_t zones);
+
+/* ---- erasure_sets.c ---- */
+
+#define PARITY_VARIABLE "MINIO_STORAGE_CLASS_STANDARD"
+
+/* The copies of a MinIO pool. `class`: the value of that variable, or NULL. */
+struct data_copies erasure_set_of(struct arena *a, uint32_t servers, uint32_t drives,
+                                  const char *class);
+/* Replaces `data` by a weaker pool, if a container names the servers and drives of one. */
+void add_erasure_sets(struct arena *a, const struct container *c, struct data_copies *data);
+
+#endif

@@ -1,0 +1,34 @@
+/* cluster_parts - the steps of a command that reads a cluster part by part, or page by page */
+#ifndef LIVE_CLUSTER_PARTS_H
+#define LIVE_CLUSTER_PARTS_H
+
+#include "base/shell_words.h"
+#include "live/polled_command.h"
+
+/* The progress of a variant in one round. It is zeroed at first. */
+struct part_steps {
+	enum { PARTS_LISTING, PARTS_READING, PARTS_UNKNOWN, PARTS_PAGING } stage;
+	struct arena arena;
+	word_list names;
+	size_t next; /* index in `names` */
+	uint64_t offset; /* of the next page */
+	size_t npages, page_start; /* the output has so many, and the next one begins at this byte */
+};
+
+/* Returns the words to run now. They live until part_steps_release(). */
+const char *const *part_steps_words(struct part_steps *s, const struct polled_variant *v);
+/* Returns whether the output of the current step is added to that of earlier ones. */
+static inline bool part_steps_append(const struct part_steps *s)
+{
+	return s->stage == PARTS_READING || s->stage == PARTS_PAGING;
+}
+/*
+ * Call it when a step has ended. `path` has its output. Returns whether another step follows.
+ * Without a list of parts, that is the plain command.
+ */
+bool part_steps_advance(struct part_steps *s, const struct polled_variant *v, bool worked,
+                        const char *path);
+/* Also prepares for another variant or round. */
+void part_steps_release(struct part_steps *s);
+
+#endif

@@ -1,0 +1,91 @@
+/*
+ * rewrite - changes replicas and settings in the text of a placement file
+ *
+ * Only these keys and references change. Comments, anchors, order, quotes, line ends and
+ * layout stay.
+ *
+ *	struct rewritten r;
+ *	rewrite_moves(source, model, moves, nmoves, &r);
+ *	for (size_t i = 0; i < r.files.len; i++)
+ *		puts(sb_text(&r.files.at[i].text));
+ *	rewritten_release(&r);
+ *
+ * A new reference is as short as the others in the file: the name of the domain if it is unique,
+ * otherwise the end of its path. If several shards share a list of replicas (by a range or an
+ * alias) and their moves differ, the list is split.
+ */
+#ifndef LOADER_REWRITE_REWRITE_H
+#define LOADER_REWRITE_REWRITE_H
+
+#include "model/changed_model.h"
+#include "model/moves.h"
+#include "yaml/source.h"
+
+/* Replaces bytes `start` to `end` of the old text. */
+struct text_change {
+	size_t start, end;
+	const char *text;
+};
+typedef VEC(struct text_change) text_changes;
+
+struct rewritten_file {
+	uint16_t file;                    /* file number for source_file() */
+	text_changes changes;             /* in ascending order, not overlapping */
+	struct strbuf text;
+};
+
+/*
+ * A shard whose moves can't be written. `why` is a text such as "placed by 'generate'; list the
+ * shards explicitly".
+ */
+struct unwritten_moves { uint32_t shard; const char *why; };
+
+struct rewritten {
+	struct arena arena;
+	VEC(struct rewritten_file) files; /* changed files, by number */
+	VEC(struct unwritten_moves) skipped; /* in ascending order */
+	uint32_t nshards;                 /* number of shards whose moves were written */
+	bool is_shared;                   /* as in struct changed_model */
+	struct source checked_source;     /* private: the new text, as it was loaded to check it */
+	struct model *checked_model;
+};
+
+/*
+ * Writes the edits in force into the text that `m` was loaded from. Returns false with the reason
+ * unless all of them can be written. The caller releases `ret` in any case. The result is loaded
+ * again to check it, so this takes somewhat longer than loading.
+ */
+bool rewrite_edited(const struct source *source, const struct model *m,
+                    const struct edit_log *edits, struct rewritten *ret, struct strbuf *why);
+bool rewrite_change(const struct source *source, const struct model *m,
+                    const struct model_change *change, struct rewritten *ret, struct strbuf *why);
+/* Returns what change_model() needs to edit and load a source, which it borrows. */
+struct model_text text_of_model(const struct source *source);
+/*
+ * Like rewrite_edited() for moves, which are skipped if they can't be written. Each replica moves
+ * only once.
+ */
+void rewrite_moves(const struct source *source, const struct model *m,
+                   const struct replica_move *moves, size_t nmoves, struct rewritten *ret);
+/*
+ * Creates a source with the changed texts and all included files, without reading from disk.
+ * Borrows `name`.
+ */
+void rewritten_source(const struct rewritten *r, const struct source *source, const char *name,
+                      struct source *ret);
+/*
+ * The same with its model, for the caller to free. It takes what was loaded to check the result, so
+ * call it only once. The name is that of `source`.
+ */
+struct model *rewritten_take_model(struct rewritten *r, const struct source *source,
+                                   struct source *ret_source);
+void rewritten_release(struct rewritten *r);
+
+/*
+ * Finds the changes that lead from one rewritten text of `source` to another one. They apply to
+ * rewritten_source() of `before`.
+ */
+void rewritten_difference(const struct source *source, const struct rewritten *before,
+                          const struct rewritten *after, struct rewritten *ret);
+
+#endif

@@ -1,0 +1,24 @@
+/* batches_text - the answer of `faultline batches`: which domains can be drained together. */
+#ifndef OUTPUT_BATCHES_BATCHES_TEXT_H
+#define OUTPUT_BATCHES_BATCHES_TEXT_H
+
+#include "analysis/batches/batches.h"
+#include "output/document/document.h"
+
+struct batches_facts {
+	struct engine *engine;
+	const struct batches_question *question;
+	const struct batches *batches;
+};
+
+/* Adds a row for each batch, what to do first, and the domains that can't be drained. */
+void answer_batches(struct answer_form *a, const struct batches_facts *f);
+
+/* ---- parts of it. The texts belong to the answer. ---- */
+
+/* Returns "all of az-1a, n7 and 3 more". */
+const char *name_batch(struct answer_form *a, uint8_t level, const struct batch *b);
+/* Returns why a domain can't be drained: "redis would stop". */
+const char *why_undrainable(struct answer_form *a, struct engine *e, const struct undrainable *u);
+
+#endif

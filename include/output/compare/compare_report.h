@@ -1,0 +1,24 @@
+/* compare_report - failure tolerance, recovery and cost of services side by side. */
+#ifndef OUTPUT_COMPARE_COMPARE_REPORT_H
+#define OUTPUT_COMPARE_COMPARE_REPORT_H
+
+#include <stdio.h>
+
+#include "analysis/compare/profile.h"
+#include "output/format.h"
+#include "output/print_document.h"
+
+/* the services of a file; `all` has model->nservices elements */
+struct file_profiles {
+	const char *file;
+	const struct model *model;
+	struct analysis *analysis;
+	struct profile *all;
+	uint8_t level;
+	bool priced; /* the file sets prices of traffic */
+};
+
+void compare_print(FILE *out, enum format format, const struct file_profiles *files, size_t n,
+                   struct text_look look);
+
+#endif

@@ -1,0 +1,28 @@
+/*
+ * cuts_report - minimal cut sets. Text merges those of a service's shards, CSV and JSON list them
+ * by shard.
+ */
+#ifndef OUTPUT_CUTS_CUTS_REPORT_H
+#define OUTPUT_CUTS_CUTS_REPORT_H
+
+#include <stdio.h>
+
+#include "analysis/analysis.h"
+#include "output/format.h"
+#include "output/print_document.h"
+
+struct cuts_report {
+	const char *file;
+	enum target target;
+	struct level_set levels;
+	uint32_t max;
+	bool count_only;      /* only count the sets by levels */
+	bool all_targets;     /* text and CSV have one table of single points of failure */
+	uint32_t service;     /* only this service, or NO_SERVICE */
+	const char *shard;    /* only shards with this name, or NULL */
+	struct text_look look;
+};
+
+void cuts_print(FILE *out, enum format format, struct analysis *a, const struct cuts_report *r);
+
+#endif

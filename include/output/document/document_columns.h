@@ -1,0 +1,14 @@
+/* document_columns - tables whose columns depend on the input, and which fit the width. */
+#ifndef OUTPUT_DOCUMENT_DOCUMENT_COLUMNS_H
+#define OUTPUT_DOCUMENT_DOCUMENT_COLUMNS_H
+
+#include "output/document/document.h"
+
+enum column_content { COLUMN_OF_WORDS, COLUMN_OF_AMOUNTS }; /* words wrap, amounts align right */
+
+/* Adds a column to the table. `title` is sanitized. */
+void answer_column(struct answer_form *a, enum column_content content, const char *title);
+/* Ends a shortened table with "and 3 more links", and says that --verbose has them. */
+void answer_add_rest(struct answer_form *a, size_t n, const char *one, const char *many);
+
+#endif

@@ -1,0 +1,17 @@
+/* table_rows - lays out the table of an answer row by row, with any number of columns. */
+#ifndef OUTPUT_DOCUMENT_TABLE_ROWS_H
+#define OUTPUT_DOCUMENT_TABLE_ROWS_H
+
+#include "output/document/document.h"
+
+struct column_layout {
+	int w, least; /* its width in cells, and how far it can be narrowed */
+	bool is_number;
+	bool is_whole; /* a wider cell shifts the rest of its row instead of wrapping */
+};
+
+/* Writes `n` cells below their headings, and leaves their texts empty. */
+void lay_out_row(const struct answer_output *out, const struct column_layout *columns,
+                 struct answer_cell *cells, size_t n);
+
+#endif

@@ -1,0 +1,14 @@
+/* about - prints the description of a placement file: title, text and scenarios. */
+#ifndef OUTPUT_EXPLAIN_ABOUT_H
+#define OUTPUT_EXPLAIN_ABOUT_H
+
+#include <stdio.h>
+
+#include "model/ids.h"
+
+/* maximum width of a line */
+#define PROSE_CELLS 88
+
+void about_print(FILE *out, const char *file, const struct model *m);
+
+#endif

@@ -1,0 +1,12 @@
+/* lesson_report - prints a lesson as a page for the teacher. */
+#ifndef OUTPUT_LESSON_LESSON_REPORT_H
+#define OUTPUT_LESSON_LESSON_REPORT_H
+
+#include <stdio.h>
+
+#include "engine/state.h"
+
+/* Prints the lesson of the engine's model, with the answers to its questions. */
+void lesson_page(FILE *out, struct engine *e);
+
+#endif

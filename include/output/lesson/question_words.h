@@ -1,0 +1,33 @@
+/* question_words - the questions of a lesson, their choices, and the answers. */
+#ifndef OUTPUT_LESSON_QUESTION_WORDS_H
+#define OUTPUT_LESSON_QUESTION_WORDS_H
+
+#include "analysis/lesson/expect.h"
+#include "analysis/revive/recovery_plan.h"
+#include "output/document/document.h"
+
+/* All text is sanitized. */
+
+struct questions { struct slide_question at[MAX_QUESTIONS]; uint32_t n; };
+/* Returns the questions of a slide. One that asks without naming any has the usual two. */
+struct questions questions_of_slide(const struct lesson_step *slide);
+
+/* Adds "Is data lost?". */
+void sb_add_slide_question(struct strbuf *sb, const struct model *m, struct slide_question q);
+/* Adds its short form, for the column of a table: "Data lost". */
+void sb_add_slide_question_heading(struct strbuf *sb, const struct model *m,
+                                   struct slide_question q);
+
+struct choice_words { const char *word, *meaning; };
+unsigned count_choices(enum question_topic topic);
+const struct choice_words *words_of_choice(enum question_topic topic, unsigned choice);
+
+/* Adds "maybe", "partly: reads only", or a time such as "24 h". */
+void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
+                     enum question_topic topic, struct expected is);
+
+/* Fills in the plan as `revive` does, without the procedures and settings for operators. */
+void answer_plan_of_slide(struct answer_form *a, const struct state *s,
+                          const struct recovery_plan *plan);
+
+#endif

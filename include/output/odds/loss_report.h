@@ -1,0 +1,22 @@
+/* loss_report - the probability of data loss if random domains fail at the same time. */
+#ifndef OUTPUT_ODDS_LOSS_REPORT_H
+#define OUTPUT_ODDS_LOSS_REPORT_H
+
+#include <stdint.h>
+#include <stdio.h>
+
+#include "analysis/analysis.h"
+#include "output/format.h"
+#include "output/print_document.h"
+
+struct loss_report {
+	const char *file;
+	uint8_t level;
+	uint32_t kill;
+	uint64_t seed;
+	struct text_look look;
+};
+
+void loss_print(FILE *out, enum format format, struct analysis *a, const struct loss_report *r);
+
+#endif

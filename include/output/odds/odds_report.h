@@ -1,0 +1,24 @@
+/* odds_report - probabilities of outages and data loss, from failure rates. */
+#ifndef OUTPUT_ODDS_ODDS_REPORT_H
+#define OUTPUT_ODDS_ODDS_REPORT_H
+
+#include <stdio.h>
+
+#include "analysis/analysis.h"
+#include "model/requirements.h"
+#include "output/format.h"
+#include "output/print_document.h"
+
+struct odds_report {
+	const char *file;
+	enum target target;   /* for importance and worst shards */
+	size_t top;           /* maximum number of domains by importance */
+	bool always_ranks;    /* the text lists them even if failovers matter more */
+	uint64_t seed;        /* for simulated results */
+	struct text_look look;
+};
+
+/* CSV has the probabilities of each shard. */
+void odds_print(FILE *out, enum format format, struct analysis *a, const struct odds_report *r);
+
+#endif

@@ -1,0 +1,13 @@
+/* recovery_json - a recovery plan and the ways out as JSON */
+#ifndef OUTPUT_REVIVE_RECOVERY_JSON_H
+#define OUTPUT_REVIVE_RECOVERY_JSON_H
+
+#include "analysis/revive/recovery_plan.h"
+#include "output/json.h"
+
+/* Writes the key `plan`. */
+void json_recovery_plan(struct json *j, const struct recovery_plan *plan);
+/* Writes the key `advice`, if there is any: the comebacks, and then the steps of the plan. */
+void json_ways_out(struct json *j, const struct ways_out *ways);
+
+#endif

@@ -1,0 +1,13 @@
+/* revive_text - the answer of `faultline revive`: what to bring back, and in which order. */
+#ifndef OUTPUT_REVIVE_REVIVE_TEXT_H
+#define OUTPUT_REVIVE_REVIVE_TEXT_H
+
+#include "analysis/revive/recovery_plan.h"
+#include "analysis/revive/revive.h"
+#include "output/document/document.h"
+
+/* The table has the steps of the first set. The other sets are `instead` lines. */
+void answer_revivals(struct answer_form *a, const struct state *s, const struct revivals *r,
+                     const struct recovery_plan *plan);
+
+#endif

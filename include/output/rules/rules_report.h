@@ -1,0 +1,14 @@
+/* rules_report - the list of rules, and the explanation of one. */
+#ifndef OUTPUT_RULES_RULES_REPORT_H
+#define OUTPUT_RULES_RULES_REPORT_H
+
+#include <stdio.h>
+
+#include "check/rule_list.h"
+#include "output/format.h"
+
+void rules_print(FILE *out, enum format format);
+/* Prints the meaning, an example and the remedy. */
+void rule_text(FILE *out, const struct rule *r);
+
+#endif

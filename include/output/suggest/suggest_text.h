@@ -1,0 +1,42 @@
+/* suggest_text - the answer of `faultline suggest`: the moves, and what moves can't fix. */
+#ifndef OUTPUT_SUGGEST_SUGGEST_TEXT_H
+#define OUTPUT_SUGGEST_SUGGEST_TEXT_H
+
+#include "analysis/suggest/suggest.h"
+#include "output/document/document.h"
+
+struct suggest_facts {
+	const struct analysis *analysis; /* of the state before the moves */
+	const struct suggestions *suggestions;
+	/* what `check` reports until the domains that are shut down are back */
+	const char *const *missed;
+	size_t nmissed;
+};
+
+/*
+ * Fills `moves` with the headline, the moves and their side effects. `obstacles` gets a row for
+ * each service that moves can't fix, and the changes that help.
+ */
+void answer_suggestions(const struct suggest_facts *f, struct answer_form *moves,
+                        struct answer_form *obstacles);
+/* Adds only the lines that every format has. They have no subjects. */
+void answer_suggest_warnings(const struct suggest_facts *f, struct answer_form *a);
+
+/* ---- suggest_obstacles.c ---- */
+
+/* Fills the second form. Returns how many services need a change of their own. */
+uint32_t answer_obstacles(const struct suggest_facts *f, struct answer_form *a);
+
+/*
+ * Lists the advice for what is missed after the moves, each piece once. It takes NO_SERVICE, too.
+ */
+typedef VEC(struct advice) suggested_advice;
+void list_suggested_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret);
+/*
+ * These are about a finding in `missed`: its service or NO_SERVICE, "survive: az", and the reason.
+ */
+uint32_t service_of_finding(const struct model *m, const struct diag *d);
+void sb_add_missed_goal(struct strbuf *sb, const struct diag *d);
+const char *why_still_missed(const struct diag *d);
+
+#endif

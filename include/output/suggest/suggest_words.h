@@ -1,0 +1,44 @@
+/*
+ * suggest_words - explains why replica moves can't satisfy the requirements, and what would help.
+ * The text is sanitized and has no full stop.
+ */
+#ifndef OUTPUT_SUGGEST_SUGGEST_WORDS_H
+#define OUTPUT_SUGGEST_SUGGEST_WORDS_H
+
+#include "analysis/suggest/suggest.h"
+#include "base/strbuf.h"
+#include "output/document/document.h"
+
+/* The returned texts belong to the answer. */
+
+/* Returns a reason such as "it has only 1 replica". */
+const char *why_moves_fail(struct answer_form *a, const struct infeasibility *d);
+/* Returns the alternative for shards with `can_wait`. */
+const char *advise_waiting(const struct state *start);
+
+/* For formats that have one string: the requirements with the reason. */
+void sb_add_dead_end(struct strbuf *sb, const struct model *m, const struct infeasibility *d);
+
+/* Adds the moves of a shard: "a1 to d2, b1 to c4". */
+void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_moves *g);
+
+/*
+ * Returns what must be back before the requirements are met, such as "n1", or NULL. Replicas stay
+ * on domains that are shut down or cut off in this state. `moves` is NULL for none.
+ */
+const char *name_awaited(struct answer_form *a, const struct state *s,
+                         const struct suggestions *moves);
+/* Adds " when n1 is back" for it. */
+void sb_add_wait_for_drained(struct strbuf *sb, const struct state *s,
+                             const struct suggestions *moves);
+
+/* Adds requirement `i`, such as "survive: 2 rack". Those of `spread` come first. */
+void sb_add_goal(struct strbuf *sb, const struct model *m, const struct goal_list *g, uint32_t i);
+/* Returns them without quotes, for a table, or "-". */
+const char *list_goals(struct answer_form *a, const struct goal_list *g);
+
+/* Adds "writes take 80 ms instead of 1.5 ms". */
+void sb_add_latency_change(struct strbuf *sb, const struct model *m,
+                           const struct latency_change *c);
+
+#endif

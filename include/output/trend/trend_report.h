@@ -1,0 +1,22 @@
+/*
+ * trend_report - how the findings and failure tolerances of a file changed over recorded checks,
+ * oldest first.
+ */
+#ifndef OUTPUT_TREND_TREND_REPORT_H
+#define OUTPUT_TREND_TREND_REPORT_H
+
+#include <stdio.h>
+
+#include "output/format.h"
+#include "output/print_document.h"
+#include "sql/journal/journal.h"
+
+/*
+ * Prints since when the file meets its survival requirements, plots of findings and changed
+ * tolerances, and a history. Returns false without output if there are
+ * too many values.
+ */
+bool trend_print(FILE *out, enum format format, const char *file, const check_list *checks,
+                 struct text_look look);
+
+#endif

@@ -1,0 +1,37 @@
+/* whatif_report - the effects of steps, as an answer or as JSON. */
+#ifndef OUTPUT_WHATIF_WHATIF_REPORT_H
+#define OUTPUT_WHATIF_WHATIF_REPORT_H
+
+#include <stdio.h>
+
+#include "engine/state.h"
+#include "model/actions.h"
+#include "output/print_document.h"
+#include "output/words/outcome_text.h"
+
+struct whatif_question {
+	const struct step *steps;
+	size_t nsteps;
+	size_t nfound; /* the first steps, which only kill what was found down */
+	enum detail detail; /* with DETAIL_ALL, each step has an answer of its own */
+	struct text_look look;
+};
+
+/*
+ * Take the steps from the current state and report them, or only the state if there are none.
+ * `file` is the name to report. With `each_step`, JSON also has the state after each step.
+ */
+void whatif_text(FILE *out, struct state *s, const struct whatif_question *q);
+void whatif_json(FILE *out, const char *file, struct state *s, const struct step *steps,
+                 size_t nsteps, bool each_step);
+
+/* a state and the steps that led to it */
+struct state_after_steps { const struct state *state; const struct step *steps; size_t nsteps; };
+
+/* Print which shards differ between two states of the same engine, and why. */
+void against_text(FILE *out, const struct state_after_steps *a, const struct state_after_steps *b,
+                  struct text_look look);
+void against_json(FILE *out, const char *file, const struct state_after_steps *a,
+                  const struct state_after_steps *b);
+
+#endif

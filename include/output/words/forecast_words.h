@@ -1,0 +1,51 @@
+/*
+ * forecast_words - the vocabulary in labels and cells, where there is no room for a table. A list
+ * has the worst first, and leaves out the items at its end that don't fit into `cells` columns.
+ */
+#ifndef OUTPUT_WORDS_FORECAST_WORDS_H
+#define OUTPUT_WORDS_FORECAST_WORDS_H
+
+#include "analysis/whatif/forecast.h"
+#include "output/words/vocabulary.h"
+
+/* What all views say about a failure that nobody would notice. */
+#define NO_OUTAGE "no outage"
+/* And about one that finds only shards with a problem, and adds none. */
+#define NO_CHANGE "no change"
+
+/* ---- all shards ---- */
+
+/*
+ * Adds the label of a place on a map, such as "would stop 3 shards". Form 0 is the longest. Adds
+ * nothing if everything there is down already.
+ */
+enum { LABEL_FORMS = 3 };
+void sb_add_failure_label(struct strbuf *sb, const struct model *m,
+                          const struct forecast_total *total, int form);
+/* Adds the longest label that fits, or else the shortest one. */
+void sb_add_failure_label_within(struct strbuf *sb, const struct model *m,
+                                 const struct forecast_total *total, int cells);
+/* Adds "8 shards stop, 1 may lose 1 s, 3 pause 30 s", or NO_OUTAGE. */
+void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
+                        const struct forecast_total *total, int cells);
+
+/* ---- a service ---- */
+
+/* Adds the word for its worst condition: "READ-ONLY", "waits for vault". */
+void sb_add_service_word(struct strbuf *sb, const struct model *m,
+                         const struct service_condition *c, enum mood mood);
+/* Adds what follows that word: " in 2 of 6 partitions, may lose 1 s". */
+void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
+                           const struct service_condition *c, enum mood mood, int cells);
+/* Adds both as a forecast, or NO_CHANGE, or "runs again". */
+void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
+                           const struct service_change *change, int cells);
+
+/*
+ * Adds the count of a headline for what is new: "2 services would stop". Returns the worst new
+ * problem, or else adds nothing and returns CONDITION_RUNNING. `all`: [nservices]
+ */
+enum condition sb_add_new_problems(struct strbuf *sb, const struct model *m,
+                                   const struct service_change *all);
+
+#endif

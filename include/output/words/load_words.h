@@ -1,0 +1,32 @@
+/* load_words - sentences about leaders and the load of machines: see analysis/load/load.h */
+#ifndef OUTPUT_WORDS_LOAD_WORDS_H
+#define OUTPUT_WORDS_LOAD_WORDS_H
+
+#include "analysis/load/load.h"
+#include "base/strbuf.h"
+
+/* Returns a share as whole percents, but never 100 for more than that. */
+unsigned load_percent(double share);
+
+/* Adds "b05 leads 10 shards instead of 5", or "about 10" if votes decide. */
+void sb_add_leads(struct strbuf *sb, const struct model *m, domain_id machine,
+                  const struct machine_load *load);
+
+/* Returns whether the load of a machine that is up has changed. */
+bool has_load_changed(const struct model *m, const struct machine_load *machines);
+
+/* What a machine must carry: after a failure, after a step of the user, or with a suggestion */
+enum load_mood { LOAD_MUST, LOAD_WOULD, LOAD_STILL };
+/* Adds "b05 would run at 120% of capacity or more", or "b05 may run at 120% of capacity". */
+void sb_add_overload(struct strbuf *sb, const struct model *m, domain_id machine,
+                     const struct machine_load *load, enum load_mood mood);
+/* Adds " --load 60%" if the command has set the load of all machines that have none. */
+static inline void sb_add_load_option(struct strbuf *sb, const struct model *m)
+{
+	if (m->usual_load >= 0)
+		sb_addf(sb, " --load %g%%", m->usual_load * 100);
+}
+/* Adds ", and 3 others above 100%", or nothing for 0. */
+void sb_add_other_overloads(struct strbuf *sb, uint32_t others);
+
+#endif

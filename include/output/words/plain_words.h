@@ -1,0 +1,22 @@
+/*
+ * plain_words - the texts of the playground, for readers who have never heard of failure domains. A
+ * replica is called a copy here, and a place has its level: "zone A".
+ */
+#ifndef OUTPUT_WORDS_PLAIN_WORDS_H
+#define OUTPUT_WORDS_PLAIN_WORDS_H
+
+#include "analysis/revive/recovery_plan.h"
+#include "analysis/whatif/outcome_table.h"
+#include "output/document/document.h"
+
+/* Adds "orders has 3 copies." or "payments has 24 partitions, with 3 copies each." */
+void sb_add_introduction(struct strbuf *sb, const struct model *m);
+
+/*
+ * Fills in the answer of `whatif` with the headline "If zone A fails, orders stops." The places
+ * have failed in the last step.
+ */
+void answer_failure(struct answer_form *a, const struct outcome_table *t,
+                    const struct ways_out *ways, const place_id *failed, uint32_t n);
+
+#endif

@@ -1,0 +1,25 @@
+/*
+ * problem_table - the answer of `whatif` for a pane below the grid. It has only the problems,
+ * because the grid shows the other rows.
+ */
+#ifndef OUTPUT_WORDS_PROBLEM_TABLE_H
+#define OUTPUT_WORDS_PROBLEM_TABLE_H
+
+#include "analysis/revive/recovery_plan.h"
+#include "analysis/whatif/outcome_table.h"
+#include "output/document/document.h"
+
+/*
+ * Adds each problem with its way out, and the lines about sides, causes and pauses. Services
+ * that only wait for others are a chain in one line, with `arrow` between its links.
+ */
+void answer_add_problems(struct answer_form *a, const struct outcome_table *t,
+                         const struct ways_out *ways, const char *arrow);
+/*
+ * Adds a row for each problem that a step would cause, and its causes. `t` is about the state after
+ * the step, and `fresh` has the troubles that the step has added to each of its lines.
+ */
+void answer_add_future_problems(struct answer_form *a, const struct outcome_table *t,
+                                const trouble_set *fresh, const char *arrow);
+
+#endif

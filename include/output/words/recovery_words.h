@@ -1,0 +1,54 @@
+/* recovery_words - a recovery plan in the words that `revive`, `whatif` and the explorer share. */
+#ifndef OUTPUT_WORDS_RECOVERY_WORDS_H
+#define OUTPUT_WORDS_RECOVERY_WORDS_H
+
+#include "analysis/revive/recovery_plan.h"
+#include "output/document/document.h"
+
+/* ---- recovery_words.c ---- */
+
+/* Adds "up to 1 s" or "recent writes". */
+void sb_add_recovery_loss(struct strbuf *sb, struct recovery_loss loss);
+/* Adds "loses up to 1 s". */
+void sb_add_cost(struct strbuf *sb, struct recovery_loss loss);
+/* Adds "30 min" for 1890 s, or "unknown". See rough_time(). */
+void sb_add_estimate(struct strbuf *sb, const struct model *m, duration time);
+/* Adds "db" or "orders (3 of 12 partitions)". */
+void sb_add_step_subject(struct strbuf *sb, const struct recovery_step *step);
+/* Adds "promote db on d2". Without a subject, it is "promote d2". */
+void sb_add_remedy(struct strbuf *sb, const struct recovery_step *step, const char *subject);
+/* Adds why a service stays down. */
+void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_fate *own);
+
+/* ---- plan_text.c ---- */
+
+/*
+ * Fills in the plan in the order of the work. `s` is the state before it. Lines that `a` already
+ * has come before the first step.
+ */
+void answer_recovery_plan(struct answer_form *a, const struct state *s,
+                          const struct recovery_plan *plan);
+/* The same without the steps: what is gone, what stays down, and what is missed. */
+void answer_plan_summary(struct answer_form *a, const struct state *s,
+                         const struct recovery_plan *plan);
+/* Adds two cells: what a step loses, and when it is done. */
+void answer_add_step_costs(struct answer_form *a, const struct recovery_step *step);
+
+/* ---- procedure_lines.c ---- */
+
+/* These return the product's instructions, or else general ones, or NULL if the step needs none. */
+const char *preparation_for(const struct recovery_step *step);
+const char *how_to_find_freshest(const struct recovery_step *step);
+const char *follow_up_of(const struct recovery_step *step);
+
+/* These add lines in the order of the work. What they say isn't simulated. */
+
+/* Adds what comes before `n` steps: fencing, and a copy of the survivors' data. */
+void answer_add_precautions(struct answer_form *a, const struct state *s,
+                            const struct recovery_step *steps, size_t n);
+/* Adds the risk of a step, how to choose a survivor, and the commands or the vendor's manual. */
+void answer_add_procedure(struct answer_form *a, const struct recovery_step *step);
+/* Adds what comes after `n` steps, such as the return of the old members. */
+void answer_add_follow_ups(struct answer_form *a, const struct recovery_step *steps, size_t n);
+
+#endif

@@ -1,0 +1,46 @@
+/*
+ * requirement_words - the requirements of a service in words: each item of `spread` and `survive`,
+ * and `rpo` and `rto`.
+ */
+#ifndef OUTPUT_WORDS_REQUIREMENT_WORDS_H
+#define OUTPUT_WORDS_REQUIREMENT_WORDS_H
+
+#include "base/diag.h"
+#include "base/strbuf.h"
+#include "model/ids.h"
+#include "model/service.h"
+
+/* Items are numbered: those of `spread`, then those of `survive`, then `rpo` and `rto` if set. */
+struct service_requirement { uint32_t service, item; };
+
+static inline uint32_t requirements_of(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	return sv->nspread + sv->nsurvive + sv->rpo.set + sv->rto.set;
+}
+/* Returns how many of these are checked: `rpo` and `rto` need the failures in `survive`. */
+static inline uint32_t checked_requirements_of(const struct model *m, uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+
+	return sv->nsurvive ? requirements_of(m, service) : sv->nspread;
+}
+struct src_pos requirement_pos(const struct model *m, struct service_requirement r);
+/* Finds the requirement at a position in the file. Returns false if there is none. */
+bool requirement_at(const struct model *m, uint32_t service, struct src_pos pos,
+                    struct service_requirement *ret);
+
+enum requirement_form {
+	REQUIREMENT_IF,    /* "if any one AZ fails, " or nothing, to be followed by REQUIREMENT_MUST */
+	REQUIREMENT_MUST,  /* "must keep running" */
+	REQUIREMENT_SHORT, /* "must survive any one AZ" */
+	REQUIREMENT_HOLDS, /* "keeps running if any one AZ fails" */
+	REQUIREMENT_AS_SET, /* "survive az (writes)", with the words of the file */
+	REQUIREMENT_IN_TABLE, /* the same, but "(writes, reads)" instead of "(writes) (reads)" */
+};
+/* If `shown` isn't NO_PLACE, the text names this place instead of "any one AZ". */
+void sb_add_requirement(struct strbuf *sb, const struct model *m, struct service_requirement r,
+                        enum requirement_form form, place_id shown);
+
+#endif

@@ -1,0 +1,73 @@
+/*
+ * vocabulary - the words for the state of a service and of its data, in every command and view.
+ *
+ * Each word has one meaning. Words in capitals need action, and a forecast has the same words in
+ * lower case. docs/concepts.md lists them with their JSON values.
+ */
+#ifndef OUTPUT_WORDS_VOCABULARY_H
+#define OUTPUT_WORDS_VOCABULARY_H
+
+#include "base/strbuf.h"
+#include "engine/health.h"
+#include "output/document/document.h"
+
+struct condition_term {
+	const char *word;    /* "STALE READS" */
+	const char *meaning; /* "it accepts no writes, and reads may return old data" */
+	const char *verdict; /* if it is the worst of all: the first word of `whatif` */
+	const char *badge;   /* and the badge of the explorer */
+	enum tone tone;
+};
+extern const struct condition_term condition_terms[CONDITIONS];
+
+static inline const char *condition_word(enum condition c)
+{
+	return condition_terms[c].word;
+}
+
+/* What some words include. A duration of 0 or DURATION_NONE is left out. */
+struct condition_details {
+	duration pause, rpo, slower;
+	duration pause_limit; /* as in struct answer_form */
+	uint32_t waits_for;   /* for CONDITION_WAITS */
+};
+
+/* Adds "no spare", "pauses 9 s", "WAITS FOR vault" or "DATA OFFLINE". */
+void sb_add_condition(struct strbuf *sb, const struct model *m, enum condition c,
+                      const struct condition_details *details);
+/* The same for what would happen: "stale reads", "waits for vault". */
+void sb_add_future_condition(struct strbuf *sb, const struct model *m, enum condition c,
+                             const struct condition_details *details);
+/*
+ * Adds a result of condition_of_data() below the heading Data: "safe", "may lose 1 s", "OFFLINE".
+ */
+void sb_add_data_condition(struct strbuf *sb, enum condition c, duration rpo);
+
+/* Adds "vault", or "its masters" for a service that the loader has added for another one. */
+void sb_add_needed_service(struct strbuf *sb, const struct model *m, uint32_t service);
+
+/* ---- headline_words.c ---- */
+
+/* Some services with a condition. One alone is named. */
+struct service_count {
+	uint32_t n, first;
+	uint32_t of; /* all services, if the headline says so; otherwise 0 */
+};
+
+enum mood { MOOD_IS, MOOD_WOULD };
+/*
+ * Adds "2 of 5 services stop", "billing would stop" or "all 3 services have no spare". With any
+ * outage but a split brain and lost data, a service "stops".
+ */
+void sb_add_services_with(struct strbuf *sb, const struct model *m, struct service_count count,
+                          enum condition c, enum mood mood);
+
+/*
+ * Counts the outage and the loss, as in "5 of 8 services stop, 2 lose writes", or else the worst
+ * lesser trouble. `troubles` is [nservices], and an implied service counts for its owner.
+ * MOOD_IS says of how many services.
+ */
+void sb_add_overall(struct strbuf *sb, const struct model *m, const trouble_set *troubles,
+                    enum mood mood);
+
+#endif

@@ -1,0 +1,25 @@
+/* worst_report - the failures of each level that break the most shards. */
+#ifndef OUTPUT_WORST_WORST_REPORT_H
+#define OUTPUT_WORST_WORST_REPORT_H
+
+#include <stdio.h>
+
+#include "output/columns.h"
+#include "output/print_document.h"
+#include "output/worst/worst_text.h"
+
+/* Add rows for one or more levels, and end it with rows_done(). */
+struct rows_out worst_begin_csv(FILE *out);
+/* Adds the rows of a level. Targets that are broken by the same sets share rows. */
+void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, const struct worst *w);
+/*
+ * These add members to the open object of a document that has a model. `complete`: the search for
+ * outages wasn't stopped.
+ */
+void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool complete);
+void write_outages_json(struct json *j, const struct write_outages *outages);
+
+void slow_ranking_print(FILE *out, enum format format, const char *file,
+                        const struct slow_ranking *r, struct text_look look);
+
+#endif

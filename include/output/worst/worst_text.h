@@ -1,0 +1,47 @@
+/* worst_text - the answers of `faultline worst`: the failures that break or slow the most. */
+#ifndef OUTPUT_WORST_WORST_TEXT_H
+#define OUTPUT_WORST_WORST_TEXT_H
+
+#include "analysis/latency/latency.h"
+#include "analysis/worst/worst.h"
+#include "output/document/document.h"
+
+/* How far the search got at a level. */
+struct searched_level {
+	uint8_t level;
+	uint32_t domains; /* that can fail */
+	bool undecided;   /* nothing was tried */
+	bool proven;      /* there is no worse set */
+};
+
+struct worst_facts {
+	struct analysis *analysis;
+	uint32_t size;                       /* of each set */
+	size_t top;                          /* outages to name */
+	const struct write_outages *outages; /* `of` can be NULL */
+	busiest_list busiest;
+	/* from worst_facts_add(), in the same order */
+	VEC(struct searched_level) levels;
+	damage_list damage;
+	worst_pauses pauses;
+	bool has_more_pauses;
+};
+void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w);
+/* Call it after the last level. */
+void worst_facts_finish(struct worst_facts *f);
+void worst_facts_release(struct worst_facts *f);
+
+void answer_worst(struct answer_form *a, const struct worst_facts *f);
+
+/* The domains of a level that slow down the most shards: `worst --slow`. */
+struct slow_ranking {
+	const struct model *model;
+	uint8_t level;
+	uint64_t top; /* domains to list */
+	uint32_t late_ms;
+	bool disk;
+	slow_domain_list domains;
+};
+void answer_slow_ranking(struct answer_form *a, const struct slow_ranking *r);
+
+#endif

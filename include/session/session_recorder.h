@@ -1,0 +1,39 @@
+/* session_recorder - saves a session of the explorer to the journal */
+#ifndef SESSION_SESSION_RECORDER_H
+#define SESSION_SESSION_RECORDER_H
+
+#include "sql/journal/journal.h"
+#include "ui/ui.h"
+
+/* Saves a session to the journal. It implements struct ui_journal of ui/ui.h. */
+
+struct session_recorder;
+
+/*
+ * `j` and the strings of `file` must stay valid. The caller reports earlier problems of the
+ * journal. Later ones are reported in the explorer, once. Recording begins with the first new step,
+ * and includes the steps before it.
+ */
+struct session_recorder *session_recorder_new(struct journal *j, const struct saved_file *file);
+/* Begins recording now, with the steps taken so far. */
+void session_recorder_begin(struct session_recorder *k, const struct state *s);
+/* Notes the edits that the session begins with, for when it is recorded. */
+void session_recorder_keep_edits(struct session_recorder *k, const struct model *m,
+                                 const struct edit_log *edits);
+/*
+ * Records other edits, and the outcomes that the steps have with them. `s` is the new state.
+ * Returns a message as struct ui_journal does.
+ */
+const char *session_recorder_set_edits(struct session_recorder *k, const struct state *s,
+                                       const struct edit_log *edits);
+struct ui_journal session_recorder_interface(struct session_recorder *k);
+/* Returns the number of the session in the journal, or 0 if nothing was saved. */
+int64_t session_recorder_id(const struct session_recorder *k);
+/* Ends recording. Returns the number of steps that could not be written. */
+size_t session_recorder_end(struct session_recorder *k);
+void session_recorder_free(struct session_recorder *k);
+
+/* Returns the outcome of a state in the form that the journal stores. */
+struct saved_outcome outcome_to_keep(const struct state *s);
+
+#endif

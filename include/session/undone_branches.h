@@ -1,0 +1,13 @@
+/* undone_branches - adds the undone steps of a saved session to the timeline, as branches */
+#ifndef SESSION_UNDONE_BRANCHES_H
+#define SESSION_UNDONE_BRANCHES_H
+
+#include "sql/journal/journal.h"
+
+struct engine;
+struct ui;
+
+/* Adds the undone steps of a saved session to the explorer's timeline, as branches. */
+void add_undone_branches(struct ui *ui, struct engine *engine, const struct saved_session *e);
+
+#endif

@@ -1,0 +1,113 @@
+/*
+ * grid - a screen as an array of cells, independent of any terminal. Each cell has a character and
+ * a style.
+ *
+ * A style says what the text means. A theme (ui/widget/theme.h) maps it to colors and attributes.
+ * All text is sanitized when it is drawn, so cells never contain control characters, and it is only
+ * truncated between characters. In an ASCII grid, every other character becomes '?', once for each
+ * cell that it would fill.
+ */
+#ifndef UI_WIDGET_GRID_H
+#define UI_WIDGET_GRID_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/strbuf.h"
+
+enum text_style {
+	INK_PLAIN,
+	INK_FAINT,   /* less important: zeros, parent domains, values that aren't known yet */
+	INK_STRONG,  /* headings and important numbers */
+	INK_FRAME,   /* lines between panels, and column headings */
+	INK_FOCUS,   /* title of the panel with the focus */
+	INK_KEY,     /* keys in the key bar and in the help */
+	INK_NOTICE,  /* result of an action, or why it changed nothing */
+	INK_OK, INK_DEGRADED, INK_AT_RISK, INK_STOPPED, INK_SPLIT, INK_LOST, /* status of shards */
+	INK_ASIDE,   /* recent writes at risk, stale data, backups */
+	INK_KILLED, INK_DRAINED, INK_CUT,                                   /* status of domains */
+	INK_STOPS, INK_LOSES, /* forecast of a failure */
+	INK_CHOSEN,  /* the selected name, and the open tab */
+	INK_BADGE_OK, INK_BADGE_RISK,       /* the badge with the overall state */
+	INK_KILLED_BODY, INK_DRAINED_BODY,  /* a killed or drained box, below its name */
+	INK_LINK,    /* text that does something when it is clicked or tapped */
+	INKS
+};
+
+extern const char *const ink_names[INKS]; /* "at-risk" */
+
+#define CELL_MARKS 3
+
+struct cell {
+	int32_t cp;                /* 0 is the second cell of a wide character */
+	int32_t marks[CELL_MARKS]; /* combining characters, ended by 0; excess ones are dropped */
+	uint8_t ink;
+	bool selected;             /* in the selected row */
+	uint16_t link;             /* target of a click, defined by the code that draws; 0: none */
+};
+
+struct grid {
+	int w, h;
+	bool ascii;
+	struct cell *cells;         /* w * h, row by row */
+	int cursor_x, cursor_y;     /* position of the terminal's cursor */
+	struct strbuf scratch;
+};
+
+void grid_init(struct grid *g, bool ascii);
+void grid_release(struct grid *g);
+/* Clears the grid and sets its size. */
+void grid_reset(struct grid *g, int w, int h);
+
+/*
+ * Returns why a terminal couldn't show the grid, or NULL if it is valid. For base/mem.h and tests.
+ */
+const char *grid_check(const struct grid *g);
+
+static inline struct cell *grid_at(const struct grid *g, int x, int y)
+{
+	return &g->cells[(size_t)y * (size_t)g->w + (size_t)x];
+}
+
+/*
+ * Draws text at (x, y) in at most `cells` cells, and ends it with an ellipsis if it is truncated.
+ * Returns the cells used.
+ */
+int grid_put(struct grid *g, int x, int y, int cells, enum text_style ink, const char *text);
+/* Repeats a character that is one cell wide. */
+void grid_fill(struct grid *g, int x, int y, int cells, enum text_style ink, const char *glyph);
+void grid_select(struct grid *g, int x, int y, int cells);
+bool grid_is_blank(const struct grid *g, int x, int y, int cells);
+/* Sets the link of cells that have none yet. Drawing over a cell removes its link. */
+void grid_link(struct grid *g, int x, int y, int cells, uint16_t link);
+/* Adds the text of a row without spaces at its end. */
+void sb_add_row(struct strbuf *sb, const struct grid *g, int y);
+
+/*
+ * Prints the grid as text. GRID_TEXT has only the rows. GRID_CELLS puts a bar before each row,
+ * followed by a line that lists the columns of each style. Columns count from 0, and ranges include
+ * their end.
+ */
+enum grid_format { GRID_TEXT, GRID_CELLS };
+void grid_print(struct strbuf *sb, const struct grid *g, enum grid_format format);
+
+/* A position in a row for drawing text, up to column `end`. Each call advances it. */
+struct pen {
+	struct grid *g;
+	int x, y, end;
+};
+struct pen pen_at(struct grid *g, int x, int y, int cells);
+void pen_put(struct pen *p, enum text_style ink, const char *text);
+__attribute__((format(printf, 3, 4)))
+void pen_putf(struct pen *p, enum text_style ink, const char *fmt, ...);
+/* Draws text in a column of `cells`, aligned left or right. The pen then is after the column. */
+void pen_left(struct pen *p, int cells, enum text_style ink, const char *text);
+void pen_right(struct pen *p, int cells, enum text_style ink, const char *text);
+void pen_skip(struct pen *p, int cells);
+static inline int pen_room(const struct pen *p)
+{
+	return p->end > p->x ? p->end - p->x : 0;
+}
+
+#endif

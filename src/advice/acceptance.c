@@ -1,0 +1,191 @@
+/* acceptance - tries the edits with which a file accepts a risk */
+#include "advice/adviser_p.h"
+
+#include "output/words/phrases.h"
+
+static int by_setting(const void *a, const void *b)
+{
+	const struct setting_edit *x = a, *y = b;
+
+	return order_by(ORDER(x->service, y->service), strcmp(y->key, x->key));
+}
+
+/* `problem` is one of `base`. `condition` is what has to be true for the key, or NULL. */
+static const struct trial *try_key(struct adviser *adviser, const struct trial *base,
+                                   const struct open_problem *problem, const char *key,
+                                   const char *value, const char *condition)
+{
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	struct setting_edit edit;
+
+	if (!make_setting_edit(problem->service, key, value, NULL, &edit))
+		return NULL;
+	draft_append(&draft, &base->draft);
+	vec_push(&draft.settings, edit);
+	vec_sort(&draft.settings, by_setting); /* so that equal advice is printed once */
+	add_advice_note(&draft.notes, NOTE_IF, condition);
+	const struct trial *t = try_draft(adviser, &draft, NULL);
+	return t && !find_problem(t, problem->key) ? t : NULL;
+}
+
+/* ---- a loss or a pause ---- */
+
+static const struct trial *accept_time(struct adviser *adviser, const struct trial *base,
+                                       const struct open_problem *problem)
+{
+	static const char *const keys[] = {
+		[LIMIT_MAY_LOSE] = "may_lose",
+		[LIMIT_RPO] = "rpo",
+		[LIMIT_RTO] = "rto",
+	};
+	const struct fault *fault = problem->fault;
+
+	if (fault->time == DURATION_NONE)
+		return NULL;
+	const char *time = TEXT(&adviser->arena, sb_add_duration, round_time_up(fault->time));
+	return try_key(adviser, base, problem, keys[fault->limit], time, NULL);
+}
+
+/* The same lost writes can miss both `survive` and `rpo`. */
+static const struct trial *accept_loss(struct adviser *adviser, const struct trial *base,
+                                       const struct open_problem *problem)
+{
+	const struct trial *t = accept_time(adviser, base, problem), *both = NULL;
+
+	if (!t)
+		return NULL;
+	VEC_EACH(p, &t->problems)
+		if (!both && p->service == problem->service && p->fault && p->fault->limit &&
+		    p->fault->ailment == AILMENT_LOSS && p->fault->limit != problem->fault->limit)
+			both = accept_time(adviser, t, p);
+	return both ? both : t;
+}
+
+/* ---- an outage ---- */
+
+static bool is_outage_of_goal(const struct trial *t, uint32_t service, uint32_t goal)
+{
+	VEC_EACH(p, &t->problems)
+		if (p->service == service && p->fault && p->fault->goal == goal &&
+		    p->fault->ailment == AILMENT_OUTAGE)
+			return true;
+	return false;
+}
+
+/* Adds "{reads: [az], data: [az]}": failures that stop the service only count from `first` on. */
+static void add_lesser_survive(struct strbuf *sb, const struct adviser *adviser, uint32_t service,
+                               enum target first)
+{
+	const struct service *sv = &adviser->m->services[service];
+
+	for (enum target t = 0; t < TARGETS; t++) {
+		CLEANUP(sb_release) struct strbuf failures = {0};
+
+		for (uint32_t i = 0; i < sv->nsurvive; i++) {
+			if (!sv->survive[i].targets[t] || (t == TARGET_DATA && !sv->sem.min_fragments))
+				continue;
+			if (t >= first || !is_outage_of_goal(adviser->unchanged, service, i))
+				sb_addf(&failures, failures.len ? ", %s" : "%s", sv->survive[i].text);
+		}
+		if (failures.len)
+			sb_addf(sb, "%s%s: [%s]", sb->len ? ", " : "{", target_names[t], sb_text(&failures));
+	}
+	if (sb->len)
+		sb_addc(sb, '}');
+}
+
+/* Whoever accepts a manual failover also accepts the last writes, but no larger loss. */
+static const struct trial *accept_its_loss(struct adviser *adviser, const struct trial *t,
+                                           const struct open_problem *outage)
+{
+	VEC_EACH(p, &t->problems) {
+		if (p->requirement != outage->requirement || !p->fault || p->fault->ailment != AILMENT_LOSS)
+			continue;
+		return p->fault->limit ? accept_loss(adviser, t, p) : NULL;
+	}
+	return t;
+}
+
+/* Only for a service that waits for a person by design. Others should be repaired. */
+static const struct trial *accept_outage(struct adviser *adviser,
+                                         const struct open_problem *problem)
+{
+	const struct service *sv = &adviser->m->services[problem->service];
+	const struct trial *t = NULL;
+
+	if (sv->sem.failover != FAILOVER_MANUAL && sv->sem.failover != FAILOVER_OPERATOR)
+		return NULL;
+	if (sv->load_goals_pos.line || sv->survive->min_replicas) /* a new `survive` would lack them */
+		return NULL;
+	for (enum target first = TARGET_READS; !t && first < TARGETS; first++) {
+		const char *survive = TEXT(&adviser->arena, add_lesser_survive, adviser, problem->service,
+		                           first);
+
+		if (*survive)
+			t = try_key(adviser, adviser->unchanged, problem, "survive", survive, NULL);
+	}
+	return t ? accept_its_loss(adviser, t, problem) : NULL;
+}
+
+/* ---- a dependency that is only read ---- */
+
+/* Adds `needs` with another mode for one dependency. Returns false unless all have only a mode. */
+static bool add_needs(struct strbuf *sb, const struct model *m, const struct service *sv,
+                      uint32_t needed, enum need_mode mode)
+{
+	for (uint32_t i = 0; i < count_listed_needs(sv); i++) {
+		const struct need *need = listed_need(sv, i);
+
+		if (m->services[need->service].implied)
+			continue;
+		if (need->all || need->level || (need->service == needed && need->mode != NEED_PASS))
+			return false;
+		sb_add_phrase(sb, m, "%s{service %u}: %s", sb->len ? ", " : "{", need->service,
+		              need_mode_names[need->service == needed ? mode : need->mode]);
+	}
+	sb_addc(sb, '}');
+	return true;
+}
+
+static const struct trial *accept_reads(struct adviser *adviser, const struct open_problem *problem)
+{
+	const struct model *m = adviser->m;
+	const uint32_t needed = problem->fault->causes->needed;
+	CLEANUP(sb_release) struct strbuf needs = {0};
+
+	if (!m->services[needed].sem.min_fragments ||
+	    !add_needs(&needs, m, &m->services[problem->service], needed, NEED_DOWN))
+		return NULL;
+	const char *condition = TEXT(&adviser->arena, sb_add_phrase, m,
+	                             "{service %u} only reads from {service %u}", problem->service,
+	                             needed);
+	return try_key(adviser, adviser->unchanged, problem, "needs", sb_text(&needs), condition);
+}
+
+const struct trial *accept_any_loss(struct adviser *adviser, const struct trial *base,
+                                    const struct open_problem *problem)
+{
+	const char *condition = TEXT(&adviser->arena, sb_add_phrase, adviser->m,
+	                             "the data of {service %u} doesn't matter", problem->service);
+
+	return try_key(adviser, base, problem, "may_lose", "all", condition);
+}
+
+const struct trial *find_acceptance(struct adviser *adviser, const struct open_problem *problem)
+{
+	const struct fault *fault = problem->fault;
+
+	if (adviser->origin->is_imported) /* there is no file to write it in */
+		return NULL;
+	if (fault->limit == LIMIT_RTO)
+		return accept_time(adviser, adviser->unchanged, problem);
+	if (fault->limit)
+		return accept_loss(adviser, adviser->unchanged, problem);
+	if (fault->ailment != AILMENT_OUTAGE)
+		return NULL;
+	if (fault->ncauses == 1)
+		return accept_reads(adviser, problem);
+	if (fault->ncauses || fault->goal == NO_GOAL)
+		return NULL;
+	return accept_outage(adviser, problem);
+}

@@ -1,0 +1,613 @@
+/*
+ * fix_search - tries real changes of one service until a problem is gone
+ *
+ * The order is that of an engineer: moves, the product's settings, more replicas, another system,
+ * and combinations. Replicas only go to another region to survive the failure of one.
+ */
+#include "advice/adviser_p.h"
+
+#include "analysis/suggest/suggest.h"
+#include "model/level_names.h"
+#include "model/names.h"
+
+enum {
+	MAX_ADDED = 4, /* replicas of a shard */
+	MAX_MOVED = 8,
+	MAX_COMBINED_EDITS = 50, /* that come with a setting */
+};
+
+struct cure_search {
+	struct adviser *adviser;
+	const struct cure_question *q;
+	const struct service *sv;
+	const struct offers *offers;
+	ailment_set ailments;
+	struct layout_plan layout;
+	const struct trial *best;
+	bool is_cured; /* or else `best` only eases the problem */
+	size_t left; /* problems of the service in `best` */
+};
+
+/* No place keeps the writes that only the leader has acknowledged. */
+static bool can_places_help(const struct cure_search *s)
+{
+	ailment_set others = s->ailments & ~(1u << AILMENT_OVERLAP);
+
+	if (s->sv->sem.quorums.ack_rule == ACK_LEADER && s->q->problem->fault->time == s->sv->sem.lag &&
+	    s->sv->sem.lag != DURATION_NONE)
+		others &= ~(1u << AILMENT_LOSS);
+	return others != 0;
+}
+
+static bool has_own_quorum(const struct model *m, const struct service *sv)
+{
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (m->services[need->service].quorum_name && need->mode != NEED_START &&
+		    !need_is_storage(sv, need))
+			return true;
+	return false;
+}
+
+/* ---- judging a draft ---- */
+
+static bool is_own_error(const struct open_problem *p, const struct cure_question *q)
+{
+	return p->service == q->service && p->is_objection == q->problem->is_objection &&
+	       p->severity == SEVERITY_ERROR && p->fault && !p->fault->ncauses;
+}
+
+/* Advice for a note mustn't lead to another one. */
+static bool has_new_fault(const struct trial *before, const struct trial *t)
+{
+	VEC_EACH(p, &t->problems)
+		if ((p->fault || p->severity > SEVERITY_NOTE) && !find_problem(before, p->key))
+			return true;
+	return false;
+}
+
+static bool is_cured_in(const struct cure_question *q, const struct trial *t)
+{
+	if (q->demand)
+		return t->meets_demand;
+	if (q->problem->severity == SEVERITY_NOTE && has_new_fault(q->base, t))
+		return false;
+	return !find_problem(t, q->problem->key);
+}
+
+/* A loss or a pause that gets a bound, or less than half as long, is worth a change, too. */
+static bool is_eased_in(const struct cure_question *q, const struct trial *t)
+{
+	const struct open_problem *left = find_problem(t, q->problem->key);
+	const struct fault *before = q->problem->fault;
+
+	if (q->demand || !left || left->severity != SEVERITY_ERROR)
+		return false;
+	if (!left->fault->limit || left->fault->time == DURATION_NONE)
+		return false;
+	return !before->limit || before->time == DURATION_NONE || left->fault->time < before->time / 2;
+}
+
+static bool is_done(const struct cure_search *s)
+{
+	return s->is_cured && (!s->left || s->q->problem->severity == SEVERITY_NOTE);
+}
+
+static bool goes_too_far(const struct cure_search *s, const struct advice_draft *draft)
+{
+	/* for a drain; if distances are only estimates, a single member may go far */
+	const bool must_stay_near = s->q->vacated &&
+	                            (draft->edits.len > 1 || has_own_rtt(s->adviser->m));
+
+	if (draft->settings.len && draft->edits.len > MAX_COMBINED_EDITS)
+		return true;
+	VEC_EACH(edit, &draft->edits) {
+		if (!s->layout.may_leave_region && leaves_region(s->adviser->m, edit))
+			return true;
+		if (must_stay_near && is_long_way(s->adviser, edit))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * One more voter in too few domains keeps the last writes, but nobody adds it for a dead service.
+ */
+static bool is_futile(const struct cure_search *s, const struct advice_draft *draft,
+                      const struct trial *t)
+{
+	const struct open_problem *problem = s->q->problem;
+
+	if (draft->settings.len || problem->fault->ailment != AILMENT_LOSS ||
+	    s->sv->sem.quorums.ack_rule != ACK_EXPR ||
+	    shard_size(s->adviser->m, s->sv->first_shard) < 3)
+		return false;
+	VEC_EACH(p, &t->problems)
+		if (is_own_error(p, s->q) && p->requirement == problem->requirement &&
+		    p->fault->ailment == AILMENT_OUTAGE)
+			return draft->edits.at->from == NO_DOMAIN;
+	return false;
+}
+
+static void consider(struct cure_search *s, const struct advice_draft *draft)
+{
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+	size_t left = 0;
+
+	if (is_done(s) || goes_too_far(s, draft))
+		return;
+	draft_append(&all, &s->q->base->draft);
+	draft_append(&all, draft);
+	const struct trial *t = try_draft(s->adviser, &all, s->q->demand);
+	if (!t || is_futile(s, draft, t))
+		return;
+	const bool is_cured = is_cured_in(s->q, t);
+	if (!is_cured && !is_eased_in(s->q, t))
+		return;
+	VEC_EACH(p, &t->problems)
+		left += is_own_error(p, s->q);
+	const bool is_better = is_cured == s->is_cured ? left < s->left : is_cured;
+	if (s->best && !is_better)
+		return;
+	s->is_cured = is_cured;
+	s->best = t;
+	s->left = left;
+}
+
+/* ---- the fewest moves, from the search of `suggest` ---- */
+
+static bool misses_goal(const struct cure_question *q, uint32_t goal, enum ailment ailment)
+{
+	VEC_EACH(p, &q->base->problems)
+		if (is_own_error(p, q) && p->fault->goal == goal && p->fault->ailment == ailment)
+			return q->demand || q->problem->fault->goal != goal ||
+			       q->problem->fault->ailment != ailment;
+	return false;
+}
+
+/* Returns the service with what is demanded of it. With `is_modest`, its other misses can stay. */
+static struct service with_goals_at_stake(struct adviser *adviser, const struct cure_question *q,
+                                          bool is_modest)
+{
+	const struct service *own = &adviser->m->services[q->service];
+	struct service sv = *own;
+
+	sv.survive = arena_alloc(&adviser->arena, (own->nsurvive + 1ul) * sizeof(*sv.survive));
+	for (uint32_t i = 0; i < own->nsurvive; i++) {
+		bool *targets = sv.survive[i].targets;
+
+		sv.survive[i] = own->survive[i];
+		if (is_modest && misses_goal(q, i, AILMENT_OUTAGE))
+			targets[TARGET_WRITES] = targets[TARGET_READS] = false;
+		if (is_modest && misses_goal(q, i, AILMENT_LOSS))
+			targets[TARGET_DATA] = false;
+	}
+	if (q->demand) {
+		struct survive_goal *goal = &sv.survive[sv.nsurvive++];
+
+		*goal = *q->demand->goal;
+		goal->min_replicas = 0;
+		for (enum target t = 0; t < TARGETS; t++)
+			goal->targets[t] = t == q->demand->target;
+	}
+	return sv;
+}
+
+static void search_moves(struct adviser *adviser, const struct suggest_question *q,
+                         struct suggestions *ret)
+{
+	const struct model *m = adviser->m;
+
+	if (!afford(adviser, 200 + m->nreplicas / 32 + m->ndomains / 4))
+		return;
+	struct work_limit search = begin_search(adviser);
+	analysis_set_work_limit(adviser->analysis, &search);
+	analysis_suggest(adviser->analysis, q, ret);
+	analysis_set_work_limit(adviser->analysis, NULL);
+	if (!end_search(adviser, &search))
+		suggestions_release(ret);
+}
+
+static void consider_fewest_moves(struct cure_search *s, bool is_modest)
+{
+	const struct service goals = with_goals_at_stake(s->adviser, s->q, is_modest);
+	const struct suggest_question q = {.service = s->q->service,
+	                                   .brief = true,
+	                                   .goals = &goals,
+	                                   .keeps_regions = !s->layout.may_leave_region};
+	CLEANUP(suggestions_release) struct suggestions found = {0};
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+	if (s->is_cured || s->layout.gathers)
+		return;
+	search_moves(s->adviser, &q, &found);
+	list_suggested_edits(s->adviser->m, &found, NO_SERVICE, &draft.edits);
+	VEC_EACH(edit, &draft.edits)
+		if (s->adviser->down && state_gone(s->adviser->down, edit->to))
+			return;
+	if (draft.edits.len)
+		consider(s, &draft);
+}
+
+/* ---- other places, and more replicas ---- */
+
+static bool sets_system(const struct offered_change *change)
+{
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		if (!strcmp(setting->key, "system"))
+			return true;
+	return false;
+}
+
+static void consider_layout(struct cure_search *s, const struct advice_draft *with, uint32_t adds,
+                            uint32_t moves, uint8_t role)
+{
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	struct layout_plan plan = s->layout;
+
+	if (is_done(s) || (moves && s->offers->never_moves))
+		return;
+	plan.adds = adds;
+	plan.moves = moves;
+	plan.role = role;
+	draft_append(&draft, with);
+	if (plan_layout(s->adviser, &plan, &draft.edits))
+		consider(s, &draft);
+}
+
+static void consider_moves(struct cure_search *s, const struct advice_draft *with)
+{
+	consider_layout(s, with, 0, 1, ROLES);
+	consider_layout(s, with, 0, 2, ROLES);
+	consider_layout(s, with, 0, MAX_MOVED, ROLES);
+}
+
+/* In a Redis Cluster, the leaders of all shards form a quorum of their own. */
+static void consider_spreading_leaders(struct cure_search *s)
+{
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+	if (is_done(s) || s->sv->nshards < 3 || !has_own_quorum(s->adviser->m, s->sv))
+		return;
+	if (plan_leader_moves(s->adviser, &s->layout, &draft.edits))
+		consider(s, &draft);
+}
+
+static void consider_adding(struct cure_search *s, const struct advice_draft *with, uint32_t most)
+{
+	for (uint32_t adds = 1; adds <= most; adds++) {
+		consider_layout(s, with, adds, 0, ROLES);
+		if (!s->q->vacated)
+			consider_layout(s, with, adds, MAX_MOVED, ROLES);
+	}
+}
+
+/* A managed service that lists whole regions gets one more. */
+static void consider_second_region(struct cure_search *s, const struct advice_draft *with)
+{
+	const struct model *m = s->adviser->m;
+	const uint32_t shard = s->sv->first_shard, level = region_level(m);
+	const domain_id home = domain_at_level(m, *shard_places(m, shard), level);
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	struct arena *arena = &s->adviser->arena;
+	struct setting_edit replicas;
+	domain_id other = 1;
+
+	if (!s->sv->regional || !has_derived_members(m, shard) || s->layout.level != level ||
+	    home == NO_DOMAIN || s->q->vacated)
+		return;
+	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+		if (!domain_contains(m, home, *place))
+			return;
+	while (other < m->ndomains && (m->domains[other].level != level || other == home))
+		other++;
+	if (other == m->ndomains)
+		return;
+	const char *first = TEXT(arena, sb_add_short, m, home);
+	const char *second = TEXT(arena, sb_add_short, m, other);
+	if (!make_setting_edit(s->q->service, "replicas",
+	                       arena_printf(arena, "[%s, %s]", first, second), NULL, &replicas))
+		return;
+	draft_append(&draft, with);
+	vec_push(&draft.settings, replicas);
+	consider(s, &draft);
+}
+
+/* A further entry of a lone server is a backup, which only limits a loss. */
+static bool can_add_replicas(const struct cure_search *s)
+{
+	if (s->offers->never_adds)
+		return false;
+	return !only_adds_backups(s->sv) || s->q->problem->fault->limit == LIMIT_RPO;
+}
+
+static void consider_tiebreaker(struct cure_search *s)
+{
+	const uint32_t members = shard_size(s->adviser->m, s->sv->first_shard);
+
+	if (s->offers->has_tiebreaker && members % 2 == 0)
+		consider_layout(s, &(struct advice_draft){0}, 1, 0, (uint8_t)s->offers->tiebreaker);
+}
+
+static void consider_more_replicas(struct cure_search *s)
+{
+	const struct advice_draft alone = {0};
+
+	if (!can_add_replicas(s))
+		return;
+	consider_tiebreaker(s);
+	consider_adding(s, &alone, 1);
+	if (s->ailments & (1u << AILMENT_OUTAGE | 1u << AILMENT_LAYOUT) ||
+	    s->sv->sem.quorums.ack_rule == ACK_EXPR)
+		consider_adding(s, &alone, MAX_ADDED);
+	consider_second_region(s, &alone);
+}
+
+/* ---- what the product offers ---- */
+
+static void draft_voters(const struct model *m, uint32_t shard, enum new_voters voters,
+                         edit_list *ret)
+{
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		const uint8_t role = shard_roles(m, shard)[i];
+		const domain_id place = shard_places(m, shard)[i];
+
+		if (voters == VOTERS_ARBITERS ? role != ROLE_ARBITER :
+		                                role != ROLE_STANDBY && role != ROLE_LEARNER)
+			continue;
+		vec_push(ret, (struct replica_edit){shard, i, place, place, ROLE_VOTER});
+		if (voters == VOTERS_ONE_MORE)
+			return;
+	}
+}
+
+/* Returns false if the change doesn't apply. */
+static bool draft_offer(const struct cure_search *s, const struct offered_change *change,
+                        struct advice_draft *ret)
+{
+	if (is_done(s) || !(change->against & s->ailments))
+		return false;
+	ARRAY_EACH(setting, change->settings, change->nsettings) {
+		struct setting_edit edit;
+
+		if (!make_setting_edit(s->q->service, setting->key, setting->value, setting->replaces,
+		                       &edit))
+			return false;
+		vec_push(&ret->settings, edit);
+	}
+	for (uint32_t i = 0; change->voters && i < s->sv->nshards; i++)
+		draft_voters(s->adviser->m, s->sv->first_shard + i, change->voters, &ret->edits);
+	if (change->voters == VOTERS_ARBITERS && !ret->edits.len)
+		return false;
+	add_advice_note(&ret->notes, NOTE_HOW, change->how);
+	add_advice_note(&ret->notes, NOTE_COST, change->cost);
+	return ret->settings.len || ret->edits.len;
+}
+
+static bool has_room_for_voter(const struct model *m, const struct service *sv)
+{
+	const struct default_roles *usual = &sv->default_roles;
+	uint32_t voters = 0;
+
+	ARRAY_EACH(role, shard_roles(m, sv->first_shard), shard_size(m, sv->first_shard))
+		voters += *role == ROLE_VOTER;
+	return !usual->n || usual->in_order[MIN(voters, usual->n - 1)] == ROLE_VOTER;
+}
+
+/* A product whose members usually vote can also let one vote that the file keeps from it. */
+static void consider_another_voter(struct cure_search *s)
+{
+	const struct offered_change change = {.voters = VOTERS_ONE_MORE,
+	                                      .against = 1u << AILMENT_OUTAGE | 1u << AILMENT_LOSS};
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+	if (s->sv->regional || !has_room_for_voter(s->adviser->m, s->sv))
+		return;
+	if (draft_offer(s, &change, &draft))
+		consider(s, &draft);
+}
+
+static void consider_settings(struct cure_search *s, bool weakens)
+{
+	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges) {
+		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+		if (change->weakens == weakens && !sets_system(change) && draft_offer(s, change, &draft))
+			consider(s, &draft);
+	}
+}
+
+static bool share_a_key(const struct offered_change *a, const struct offered_change *b)
+{
+	ARRAY_EACH(one, a->settings, a->nsettings)
+		ARRAY_EACH(other, b->settings, b->nsettings)
+			if (!strcmp(one->key, other->key))
+				return true;
+	return false;
+}
+
+static bool is_plain_setting(const struct offered_change *change)
+{
+	return !change->weakens && !change->voters && !sets_system(change);
+}
+
+static void consider_pairs_of_settings(struct cure_search *s)
+{
+	ARRAY_EACH(second, s->offers->changes, s->offers->nchanges)
+		for (const struct offered_change *first = s->offers->changes; first < second; first++) {
+			CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+			if (!is_plain_setting(first) || !is_plain_setting(second) || share_a_key(first, second))
+				continue;
+			if (!s->is_cured && draft_offer(s, first, &draft) && draft_offer(s, second, &draft))
+				consider(s, &draft);
+		}
+}
+
+static void consider_combinations(struct cure_search *s)
+{
+	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges) {
+		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+		if (change->weakens || !draft_offer(s, change, &draft))
+			continue;
+		if (!has_one_server(s->adviser->m, s->sv->first_shard) || s->sv->regional ||
+		    shard_size(s->adviser->m, s->sv->first_shard) > 1)
+			consider(s, &draft);
+		if (s->ailments == 1u << AILMENT_PAUSE && !sets_system(change))
+			continue;
+		consider_moves(s, &draft);
+		if (sets_system(change) || can_add_replicas(s)) {
+			consider_adding(s, &draft, 2);
+			consider_second_region(s, &draft);
+		}
+	}
+}
+
+/* ---- the search ---- */
+
+static bool may_leave_region(const struct model *m, const struct cure_question *q)
+{
+	const unsigned region = region_level(m);
+
+	return !region || (!q->vacated && q->problem->fault->level <= region);
+}
+
+static struct cure_search begin_cure(struct adviser *adviser, const struct cure_question *q)
+{
+	const struct open_problem *problem = q->problem;
+	struct cure_search s = {
+		.adviser = adviser,
+		.q = q,
+		.sv = &adviser->m->services[q->service],
+		.ailments = 1u << problem->fault->ailment,
+		.layout = {.service = q->service, .level = problem->fault->level, .vacated = q->vacated},
+	};
+
+	s.offers = offers_of(s.sv);
+	s.layout.gathers = problem->fault->is_about_distance;
+	s.layout.may_leave_region = s.layout.gathers || may_leave_region(adviser->m, q);
+	if (problem->service == q->service) {
+		s.layout.shards = problem->shards;
+		s.layout.nshards = problem->nshards;
+	}
+	VEC_EACH(p, &q->base->problems)
+		if (is_own_error(p, q) && problem->severity > SEVERITY_NOTE)
+			s.ailments |= 1u << p->fault->ailment;
+	return s;
+}
+
+static void consider_all(struct cure_search *s)
+{
+	const bool is_about_places = can_places_help(s);
+
+	if (s->q->vacated) { /* these also help with the next drain, which a move may not */
+		consider_settings(s, false);
+		consider_tiebreaker(s);
+	}
+	if (is_about_places && !s->offers->never_moves) {
+		consider_fewest_moves(s, false);
+		consider_fewest_moves(s, true);
+		consider_moves(s, &(struct advice_draft){0});
+		consider_spreading_leaders(s);
+	}
+	consider_another_voter(s);
+	consider_settings(s, false);
+	if (is_about_places)
+		consider_more_replicas(s);
+	if (!s->q->vacated)
+		consider_combinations(s);
+	consider_pairs_of_settings(s);
+}
+
+const struct trial *find_cure(struct adviser *adviser, const struct cure_question *q)
+{
+	struct cure_search s = begin_cure(adviser, q);
+
+	if (s.sv->outside)
+		return NULL;
+	consider_all(&s);
+	return s.best;
+}
+
+const struct trial *find_distant_cure(struct adviser *adviser, const struct cure_question *q)
+{
+	struct cure_search s = begin_cure(adviser, q);
+
+	if (s.layout.may_leave_region || q->problem->severity == SEVERITY_NOTE ||
+	    q->problem->fault->ncauses || !can_places_help(&s))
+		return NULL;
+	s.layout.may_leave_region = true;
+	consider_fewest_moves(&s, true);
+	return s.best;
+}
+
+const struct trial *find_weaker_setting(struct adviser *adviser, const struct cure_question *q)
+{
+	struct cure_search s = begin_cure(adviser, q);
+
+	consider_settings(&s, true);
+	return s.best;
+}
+
+/* ---- what is lacking ---- */
+
+static struct lacking_domains search_lacking(struct adviser *adviser,
+                                             const struct cure_question *cure,
+                                             const struct service *goals)
+{
+	const struct suggest_question q = {.service = cure->service,
+	                                   .goals = goals,
+	                                   .keeps_regions = !may_leave_region(adviser->m, cure)};
+	CLEANUP(suggestions_release) struct suggestions found = {0};
+
+	search_moves(adviser, &q, &found);
+	VEC_EACH(u, &found.unsolved)
+		if (u->why->lacking.count)
+			return u->why->lacking;
+	return (struct lacking_domains){0};
+}
+
+/* Nothing survives the only domain of a level, and no majority survives either of two. */
+static uint32_t count_necessary_domains(const struct model *m, const struct service *sv)
+{
+	const struct expr *write = &sv->sem.quorums.write;
+	const bool is_majority = write->nterms == 1 && write->terms->scope == SCOPE_WHOLE &&
+	                         write->terms->count == COUNT_MAJORITY;
+
+	return is_majority || has_own_quorum(m, sv) ? 3 : 2;
+}
+
+/* New domains only help a service to get through a failure, and don't make that quicker. */
+static bool can_domains_help(const struct fault *fault, enum severity severity)
+{
+	if (fault->ailment == AILMENT_PAUSE)
+		return false;
+	return fault->goal != NO_GOAL || fault->ailment == AILMENT_LAYOUT || severity != SEVERITY_ERROR;
+}
+
+struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct cure_question *q)
+{
+	const struct model *m = adviser->m;
+	const struct fault *fault = q->problem->fault;
+	const struct service goals = with_goals_at_stake(adviser, q, true);
+	struct lacking_domains lacking = {0};
+
+	if (!can_domains_help(fault, q->problem->severity))
+		return lacking;
+	if (q->problem->severity == SEVERITY_ERROR) {
+		const struct service all = with_goals_at_stake(adviser, q, false);
+
+		lacking = search_lacking(adviser, q, &all);
+		if (!lacking.count)
+			lacking = search_lacking(adviser, q, &goals);
+	}
+	lacking.service = q->service;
+	if (lacking.count || fault->level == LEVEL_SHARED || !fault->level)
+		return lacking;
+	const uint32_t has = m->level_count[fault->level];
+	const uint32_t needs = fault->ailment == AILMENT_OUTAGE ? count_necessary_domains(m, &goals) :
+	                                                          2;
+	lacking.level = fault->level;
+	lacking.count = has && has < needs ? needs - has : 0;
+	return lacking;
+}

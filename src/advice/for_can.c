@@ -1,0 +1,302 @@
+/* for_can - the edits and the options that turn a no of `can` into a yes */
+#include "advice/adviser_p.h"
+
+#include "advice/adviser.h"
+#include "output/words/phrases.h"
+#include "output/words/unknown_words.h"
+
+/* ---- the reasons for a no, as problems ---- */
+
+/* Edits only help with the first three. */
+enum objection_kind {
+	OBJECTION_STOPS,
+	OBJECTION_LOSES,
+	OBJECTION_HEADROOM,
+	OBJECTION_WAITS,
+	OBJECTION_PAUSES,
+	OBJECTION_PARTIAL,
+	OBJECTION_KINDS
+};
+
+static enum objection_kind kind_of_objection(const struct state *after,
+                                             const struct harmed_shard *h)
+{
+	if (h->harm == HARM_PAUSE)
+		return OBJECTION_PAUSES;
+	if (h->harm == HARM_HEADROOM)
+		return OBJECTION_HEADROOM;
+	if (state_outcome(after, h->shard)->held)
+		return OBJECTION_WAITS;
+	if (h->harm == HARM_PARTIAL)
+		return OBJECTION_PARTIAL;
+	return h->harm >= HARM_RECENT_WRITES ? OBJECTION_LOSES : OBJECTION_STOPS;
+}
+
+struct objections {
+	struct arena *arena;
+	const struct maintenance_question *q;
+	const struct model *m;
+	open_problems *ret;
+};
+
+struct objecting_shard {
+	uint32_t service;
+	enum objection_kind kind;
+	uint32_t shard;
+};
+
+static int by_objection(const void *a, const void *b)
+{
+	const struct objecting_shard *x = a, *y = b;
+
+	return order_by(ORDER(x->service, y->service), ORDER(x->kind, y->kind));
+}
+
+static uint64_t key_of_objection(uint32_t service, enum objection_kind kind)
+{
+	return hash_pair(service, kind);
+}
+
+static void add_harm(const struct objections *o, const struct objecting_shard *all, size_t n)
+{
+	static const char *const predicates[OBJECTION_KINDS] = {
+		"would stop",          "would lose data",
+		"would lack headroom", "would wait for another service",
+		"would pause",         "would fail some requests",
+	};
+	const place_id place = o->q->step->actions->place;
+	const struct fault fault = {
+		.service = all->service,
+		.goal = NO_GOAL,
+		.level = place_level(o->m, place),
+		.ailment = all->kind == OBJECTION_PAUSES ? AILMENT_PAUSE : AILMENT_OUTAGE,
+	};
+	uint32_t *shards = arena_alloc(o->arena, n * sizeof(*shards));
+	uint32_t nshards = 0;
+
+	ARRAY_EACH(one, all, n)
+		if (model_service_of(o->m, one->shard) == all->service)
+			shards[nshards++] = one->shard;
+	vec_push(o->ret,
+	         (struct open_problem){.service = all->service,
+	                               .key = key_of_objection(all->service, all->kind),
+	                               .requirement = key_of_objection(all->service, OBJECTION_KINDS),
+	                               .severity = SEVERITY_ERROR,
+	                               .text = TEXT(o->arena, sb_add_phrase, o->m, "{service %u} %s",
+	                                            all->service, predicates[all->kind]),
+	                               .fault = arena_copy(o->arena, &fault, sizeof(fault)),
+	                               .shards = shards,
+	                               .nshards = nshards,
+	                               .is_objection = true});
+}
+
+static void add_harms(const struct objections *o, const struct maintenance_answer *a)
+{
+	CLEANUP(vec_release) VEC(struct objecting_shard) all = {0};
+
+	VEC_EACH(h, &a->harmed)
+		if (!h->needs_only_handover)
+			vec_push(&all, (struct objecting_shard){
+							   owner_of_service(o->m, model_service_of(o->m, h->shard)),
+							   kind_of_objection(a->after, h), h->shard});
+	vec_sort(&all, by_objection);
+	for (size_t first = 0, end = 0; first < all.len; first = end) {
+		while (end < all.len && !by_objection(&all.at[first], &all.at[end]))
+			end++;
+		add_harm(o, &all.at[first], end - first);
+	}
+}
+
+static void add_objection(const struct objections *o, enum severity severity, const char *text)
+{
+	vec_push(o->ret, (struct open_problem){.service = NO_SERVICE,
+	                                       .key = hash_text(0, text),
+	                                       .requirement = hash_text(0, text),
+	                                       .severity = severity,
+	                                       .text = text,
+	                                       .is_objection = true});
+}
+
+static void list_objections(struct arena *arena, const struct maintenance_question *q,
+                            const struct maintenance_answer *a, open_problems *ret)
+{
+	const struct objections o = {arena, q, engine_model(state_engine(a->after)), ret};
+
+	add_harms(&o, a);
+	if (a->overloaded != NO_DOMAIN)
+		add_objection(&o, SEVERITY_ERROR, "a machine would be overloaded");
+	VEC_EACH(budget, &a->blocking)
+		add_objection(&o, SEVERITY_ERROR, TEXT(arena, sb_add_doubt, o.m, budget->doubt));
+	VEC_EACH(h, &a->handovers)
+		add_objection(
+			&o, SEVERITY_WARNING,
+			TEXT(arena, sb_add_phrase, o.m, "{service %u} has to hand over first", h->service));
+	VEC_EACH(deciding, &a->doubts)
+		add_objection(&o, SEVERITY_WARNING, TEXT(arena, sb_add_doubt, o.m, deciding->doubt));
+	if (a->is_undecided)
+		add_objection(&o, SEVERITY_WARNING, "there are too many further failures to try");
+	if (a->is_unsettled || a->is_unconfirmed)
+		add_objection(&o, SEVERITY_WARNING, "not every member is known to have caught up");
+}
+
+static void ask_engine(struct arena *arena, struct maintenance_question q, struct engine *e,
+                       open_problems *ret)
+{
+	struct state *start = repeat_steps(q.start, e);
+	struct maintenance_answer a;
+
+	q.start = start;
+	q.only_verdict = true;
+	maintenance_check(&q, &a);
+	list_objections(arena, &q, &a, ret);
+	maintenance_release(&a);
+	state_free(start);
+}
+
+static void ask_can(struct adviser *adviser, struct engine *e, open_problems *ret)
+{
+	struct maintenance_question q = *(const struct maintenance_question *)adviser->question;
+	struct work_limit search = begin_search(adviser);
+
+	q.work_limit = &search;
+	ask_engine(&adviser->arena, q, e, ret);
+	if (!end_search(adviser, &search))
+		add_objection(&(struct objections){.ret = ret}, SEVERITY_ERROR, "the search was stopped");
+}
+
+/* ---- edits ---- */
+
+/* Nobody moves data to avoid one failover, and a provider places its own replicas. */
+static bool can_edits_help(const struct model *m, const struct open_problem *p)
+{
+	if (!p->is_objection || p->service == NO_SERVICE || m->services[p->service].regional)
+		return false;
+	for (enum objection_kind kind = 0; kind <= OBJECTION_HEADROOM; kind++)
+		if (p->key == key_of_objection(p->service, kind))
+			return true;
+	return false;
+}
+
+static const struct open_problem *next_objection(const struct model *m, const open_problems *all,
+                                                 const bool *is_handled)
+{
+	VEC_EACH(p, all)
+		if (can_edits_help(m, p) && !is_handled[p->service])
+			return p;
+	return NULL;
+}
+
+/* Returns NULL for a trial without edits. */
+static const struct advice *keep_advice(struct adviser *adviser, const struct trial *t,
+                                        enum advice_kind kind)
+{
+	if (t == adviser->unchanged)
+		return NULL;
+	const struct advice advice = advice_of_trial(adviser, t, kind, NULL);
+	return arena_copy(adviser->results, &advice, sizeof(advice));
+}
+
+/* A service that may stop is often one whose data doesn't matter. */
+static const struct trial *accept_losses(struct adviser *adviser)
+{
+	const struct trial *all = adviser->unchanged;
+
+	VEC_EACH(p, &adviser->unchanged->problems) {
+		if (p->key != key_of_objection(p->service, OBJECTION_LOSES) ||
+		    !adviser->m->services[p->service].may_stop)
+			continue;
+		const struct trial *t = accept_any_loss(adviser, all, p);
+		if (t)
+			all = t;
+	}
+	return all;
+}
+
+static void advise_edits(const struct maintenance_question *q, const struct model_text *text,
+                         struct maintenance_answer *answer)
+{
+	struct adviser adviser = {
+		.origin = engine_model(state_first_engine(q->start)),
+		.text = text,
+		.down = q->start,
+		.ask = ask_can,
+		.question = q,
+		.allowance = QUICK_ALLOWANCE,
+		.work_limit = q->work_limit,
+		.results = &answer->arena,
+	};
+	CLEANUP(free_pointer) bool *is_handled = xcalloc(adviser.origin->nservices + 1ul, sizeof(bool));
+	CLEANUP(vec_release) open_problems now = {0};
+	struct cure_question cure = {.vacated = q->step};
+
+	list_objections(&answer->arena, q, answer, &now);
+	if (!next_objection(adviser.origin, &now, is_handled))
+		return;
+	const bool can_try = adviser_begin(&adviser);
+	cure.base = adviser.unchanged;
+	while (can_try &&
+	       (cure.problem = next_objection(adviser.m, &cure.base->problems, is_handled))) {
+		cure.service = cure.problem->service;
+		is_handled[cure.service] = true;
+		const struct trial *t = find_cure(&adviser, &cure);
+		if (t)
+			cure.base = t;
+	}
+	answer->edits = keep_advice(&adviser, cure.base, ADVICE_CHANGES);
+	if (can_try && !adviser.origin->is_imported)
+		answer->options = keep_advice(&adviser, accept_losses(&adviser), ADVICE_ACCEPTS);
+	answer->advice_ran_out = adviser.ran_out && !answer->edits;
+	adviser_end(&adviser);
+}
+
+/* ---- options ---- */
+
+static void advise_options(struct maintenance_question q, struct maintenance_answer *answer)
+{
+	const struct model *m = engine_model(state_first_engine(q.start));
+	const duration pause = pause_to_accept(answer);
+	struct arena *arena = &answer->arena;
+	CLEANUP(changed_model_release) struct changed_model with_options;
+	CLEANUP(vec_release) option_words words = {0};
+	CLEANUP(vec_release) open_problems left = {0};
+	CLEANUP(vec_release) advice_notes notes = {0};
+
+	change_model(m, &(struct model_text){0}, &(struct model_change){0}, &with_options);
+	allow_stops(answer, with_options.model, &words);
+	if (pause) {
+		q.pause = pause;
+		vec_push(&words, "--pause");
+		vec_push(&words, TEXT(arena, sb_add_duration, pause));
+	}
+	if (!words.len || words.len > 2 * MAX_STOPPED)
+		return;
+	struct engine *e = engine_new(with_options.model);
+	ask_engine(arena, q, e, &left);
+	engine_free(e);
+	VEC_EACH(p, &left) {
+		if (pause && p->severity == SEVERITY_ERROR)
+			return;
+		add_advice_note(&notes, NOTE_REMAINS, p->text);
+	}
+	const struct advice options = {
+		.model = m,
+		.kind = ADVICE_ACCEPTS,
+		.options = ARENA_COPY(arena, &words),
+		.noptions = words.len,
+		.notes = ARENA_COPY(arena, &notes),
+		.nnotes = notes.len,
+	};
+	answer->options = arena_copy(arena, &options, sizeof(options));
+}
+
+void advise_maintenance(const struct maintenance_question *q, const struct model_text *text,
+                        struct maintenance_answer *answer)
+{
+	if (!answer->harmed.len)
+		return;
+	/* members mustn't change while one of them is missing or behind */
+	if (!answer->incomplete.len && !answer->absent.behind.len && !answer->catching_up.len &&
+	    !answer->returns.len)
+		advise_edits(q, text, answer);
+	advise_options(*q, answer);
+}

@@ -1,0 +1,419 @@
+/*
+ * placing - chooses places for new and moving replicas as a person would: apart, near and empty
+ *
+ * It knows no quorums. Whether its edits help is for a trial to say.
+ */
+#include "advice/adviser_p.h"
+
+#include "analysis/survive/survive.h"
+#include "model/implied.h"
+#include "model/level_names.h"
+#include "model/names.h"
+
+#define LONGEST_NEAR_RTT ((duration)20000) /* 20 ms */
+
+/* ---- where replicas can go ---- */
+
+static void survey_machines(struct adviser *adviser)
+{
+	const struct model *m = adviser->m;
+	struct machine_room *room = &adviser->room;
+
+	machines_begin(&room->machines, m);
+	machines_count_disks(&room->machines);
+	room->load = arena_alloc(&adviser->arena, m->ndomains * sizeof(*room->load));
+	ARRAY_EACH(d, m->replicas, m->nreplicas)
+		room->load[*d]++;
+	room->is_closed = arena_alloc(&adviser->arena, m->ndomains);
+	for (domain_id d = 1; d < m->ndomains; d++)
+		room->is_closed[d] = room->is_closed[m->domains[d].parent] || is_unknown_domain(m, d) ||
+		                     (adviser->down && state_gone(adviser->down, d));
+	room->only_witnesses = arena_alloc(&adviser->arena, m->ndomains);
+	find_witness_sites(m, room->only_witnesses);
+	room->rtts = rtts_new(m, NULL);
+}
+
+static const struct machine_room *room_for(struct adviser *adviser, uint32_t service)
+{
+	struct machine_room *room = &adviser->room;
+
+	if (!room->uses)
+		survey_machines(adviser);
+	if (!room->uses || room->service != service) {
+		free(room->uses);
+		room->uses = machine_uses(&room->machines, service);
+		room->service = service;
+	}
+	return room;
+}
+
+bool needs_new_machine(struct adviser *adviser, const struct replica_edit *edit)
+{
+	const struct model *m = adviser->m;
+
+	if (edit->to == NO_DOMAIN || edit->to == edit->from || !is_machine_or_part(m, edit->to))
+		return false;
+	const struct machine_room *room = room_for(adviser, model_service_of(m, edit->shard));
+	/* in a file of only a few hosts, one that runs several services takes another */
+	const bool runs_anything = m->nlevels == 1 && room->load[edit->to] > 1 && !is_sharded(m) &&
+	                           !m->is_imported;
+
+	return !runs_anything && !machine_is_offered(room->uses[edit->to]);
+}
+
+static bool share_domain(const struct model *m, domain_id a, domain_id b, unsigned level)
+{
+	const domain_id around = domain_at_level(m, a, level);
+
+	return around != NO_DOMAIN && domain_contains(m, around, b);
+}
+
+static bool is_in_other_region(const struct model *m, const struct replica_edit *edit,
+                               unsigned region)
+{
+	if (edit->from != NO_DOMAIN)
+		return !share_domain(m, edit->from, edit->to, region);
+	ARRAY_EACH(place, shard_places(m, edit->shard), shard_size(m, edit->shard))
+		if (share_domain(m, *place, edit->to, region))
+			return false;
+	return true;
+}
+
+bool leaves_region(const struct model *m, const struct replica_edit *edit)
+{
+	return is_in_other_region(m, edit, region_level(m));
+}
+
+bool is_long_way(struct adviser *adviser, const struct replica_edit *edit)
+{
+	const struct model *m = adviser->m;
+	const domain_id from = edit->from != NO_DOMAIN ? edit->from : *shard_places(m, edit->shard);
+	const struct rtts *rtts = room_for(adviser, model_service_of(m, edit->shard))->rtts;
+
+	return rtt_between(rtts, from, edit->to) > LONGEST_NEAR_RTT;
+}
+
+/* ---- one shard ---- */
+
+struct shard_layout {
+	const struct model *m;
+	const struct machine_room *room;
+	const struct layout_plan *plan;
+	unsigned region;    /* the level that no replica leaves, or 0 */
+	uint32_t *arrivals; /* [domain] replicas that the plan has put there */
+	uint32_t shard;
+	member_list members; /* after the edits so far */
+	domain_id within;    /* that every new place is in */
+};
+
+static uint32_t count_common_shared(const struct model *m, domain_id a, domain_id b)
+{
+	uint32_t n = 0;
+
+	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
+		n += place_covers(m, p, a) && place_covers(m, p, b);
+	return n;
+}
+
+/* Counts the members other than `except` that fail with `d` at a level. */
+static uint32_t count_neighbors(const struct shard_layout *l, domain_id d, uint8_t level,
+                                size_t except)
+{
+	uint32_t n = 0;
+
+	for (size_t i = 0; i < l->members.len; i++) {
+		const struct listed_member *other = &l->members.at[i];
+
+		if (i == except || other->role == ROLE_BACKUP)
+			continue;
+		if (level == LEVEL_SHARED)
+			n += count_common_shared(l->m, d, other->place);
+		else
+			n += share_domain(l->m, d, other->place, level);
+	}
+	return n;
+}
+
+static bool is_vacated(const struct shard_layout *l, domain_id d)
+{
+	if (l->plan->vacated)
+		ARRAY_EACH(action, l->plan->vacated->actions, l->plan->vacated->nactions)
+			if (place_covers(l->m, action->place, d))
+				return true;
+	return false;
+}
+
+/* In another region, the product would make it a replica that only follows. */
+static bool takes_voter_abroad(const struct shard_layout *l, const struct replica_edit *edit)
+{
+	const struct service *sv = &l->m->services[l->plan->service];
+
+	return is_move(edit) && (sv->default_roles.outside || offers_of(sv)->is_in_one_region) &&
+	       leaves_region(l->m, edit);
+}
+
+static bool can_take(const struct shard_layout *l, const struct replica_edit *edit)
+{
+	const bool has_data = edit->role == ROLES || role_info[edit->role].holds_data;
+
+	if (l->room->is_closed[edit->to] || (has_data && l->room->only_witnesses[edit->to]))
+		return false;
+	if (!domain_contains(l->m, l->within, edit->to) || takes_voter_abroad(l, edit))
+		return false;
+	if (is_vacated(l, edit->to) || is_in_other_region(l->m, edit, l->region))
+		return false;
+	VEC_EACH(member, &l->members)
+		if (member->place == edit->to)
+			return false;
+	return true;
+}
+
+/* What makes a place worse, the most important first. */
+enum { RANK_CROWDED, RANK_REQUIRED, RANK_UNEVEN, RANK_FOREIGN, RANK_DISTANCE, RANK_LOAD, RANKS };
+struct place_rank {
+	uint32_t of[RANKS];
+};
+
+/* Whoever has spread a shard over a level wants it so, even without a requirement. */
+static bool is_spread_over(const struct shard_layout *l, uint8_t level)
+{
+	VEC_EACH(member, &l->members)
+		if (!share_domain(l->m, l->members.at->place, member->place, level))
+			return true;
+	return false;
+}
+
+static struct place_rank rank_place(const struct shard_layout *l, const struct replica_edit *edit,
+                                    domain_id near)
+{
+	const struct service *sv = &l->m->services[l->plan->service];
+	struct place_rank rank = {{0}};
+
+	rank.of[RANK_CROWDED] = count_neighbors(l, edit->to, l->plan->level, edit->replica);
+	ARRAY_EACH(goal, sv->spread, sv->nspread)
+		rank.of[RANK_REQUIRED] += count_neighbors(l, edit->to, goal->level, edit->replica);
+	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
+		SURVIVE_TERMS_EACH(term, goal)
+			rank.of[RANK_REQUIRED] += count_neighbors(l, edit->to, term->level, edit->replica);
+	for (uint8_t level = 1; level < l->m->domains[near].level; level++)
+		if (is_spread_over(l, level))
+			rank.of[RANK_UNEVEN] += count_neighbors(l, edit->to, level, edit->replica);
+	rank.of[RANK_FOREIGN] = l->room->uses[edit->to];
+	for (domain_id d = near; !domain_contains(l->m, d, edit->to); d = l->m->domains[d].parent)
+		rank.of[RANK_DISTANCE]++;
+	rank.of[RANK_LOAD] = l->room->load[edit->to] + l->arrivals[edit->to];
+	return rank;
+}
+
+static bool is_better_rank(const struct place_rank *a, const struct place_rank *b)
+{
+	for (int i = 0; i < RANKS; i++)
+		if (a->of[i] != b->of[i])
+			return a->of[i] < b->of[i];
+	return false;
+}
+
+/* Returns the best `to` for an edit, on the level of `near`, or NO_DOMAIN. */
+static domain_id choose_place(const struct shard_layout *l, struct replica_edit edit,
+                              domain_id near)
+{
+	struct place_rank best_rank = {{UINT32_MAX}};
+	domain_id best = NO_DOMAIN;
+
+	for (edit.to = 1; edit.to < l->m->ndomains; edit.to++) {
+		if (l->m->domains[edit.to].level != l->m->domains[near].level || !can_take(l, &edit))
+			continue;
+		const struct place_rank rank = rank_place(l, &edit, near);
+		if (is_better_rank(&rank, &best_rank)) {
+			best_rank = rank;
+			best = edit.to;
+		}
+	}
+	return best;
+}
+
+static bool add_one(struct shard_layout *l, edit_list *ret)
+{
+	struct replica_edit edit = {l->shard, ANY_REPLICA, NO_DOMAIN, NO_DOMAIN, l->plan->role};
+
+	edit.to = choose_place(l, edit, l->members.at->place);
+	if (edit.to == NO_DOMAIN)
+		return false;
+	vec_push(&l->members, (struct listed_member){edit.to, edit.role, NEW_MEMBER, edit.to});
+	l->arrivals[edit.to]++;
+	vec_push(ret, edit);
+	return true;
+}
+
+/* Returns how much a member is in the wrong place, or 0 if it can stay. */
+static uint32_t urge_to_move(const struct shard_layout *l, uint32_t i)
+{
+	const struct listed_member *member = &l->members.at[i];
+
+	if (member->place != shard_places(l->m, l->shard)[i] || member->role == ROLE_BACKUP)
+		return 0;
+	if (l->plan->vacated)
+		return is_vacated(l, member->place);
+	if (l->plan->gathers)
+		return !domain_contains(l->m, l->within, member->place);
+	return count_neighbors(l, member->place, l->plan->level, i);
+}
+
+/* Of equal members, the last one moves, because the first may lead. */
+static bool move_one(struct shard_layout *l, edit_list *ret)
+{
+	struct replica_edit edit = {.shard = l->shard};
+	uint32_t most = 0;
+
+	for (uint32_t i = 0; i < shard_size(l->m, l->shard); i++)
+		if (urge_to_move(l, i) >= most) {
+			most = urge_to_move(l, i);
+			edit.replica = i;
+		}
+	if (!most)
+		return false;
+	struct listed_member *member = &l->members.at[edit.replica];
+	edit.from = member->place;
+	edit.role = member->role;
+	edit.to = choose_place(l, edit, edit.from);
+	if (edit.to == NO_DOMAIN)
+		return false;
+	if (!l->plan->vacated && count_neighbors(l, edit.to, l->plan->level, edit.replica) >= most)
+		return false;
+	member->place = edit.to;
+	l->arrivals[edit.to]++;
+	vec_push(ret, edit);
+	return true;
+}
+
+/* Returns the widest domain that has the most members. */
+static domain_id home_of_most(const struct shard_layout *l)
+{
+	domain_id best = l->members.at->place;
+
+	VEC_EACH(member, &l->members)
+		if (count_neighbors(l, member->place, 1, SIZE_MAX) > count_neighbors(l, best, 1, SIZE_MAX))
+			best = member->place;
+	return best == ROOT ? ROOT : domain_at_level(l->m, best, 1);
+}
+
+static bool lay_out_shard(struct shard_layout *l, edit_list *ret)
+{
+	if (has_derived_members(l->m, l->shard))
+		return false;
+	members_of_shard(l->m, l->shard, &l->members);
+	if (l->plan->gathers)
+		l->within = home_of_most(l);
+	for (uint32_t i = 0; i < l->plan->adds; i++)
+		if (!add_one(l, ret))
+			return false;
+	for (uint32_t i = 0; i < l->plan->moves; i++)
+		if (!move_one(l, ret))
+			break;
+	return true;
+}
+
+static uint64_t work_of_layout(const struct shard_layout *l)
+{
+	const uint64_t n = shard_size(l->m, l->shard);
+	const uint64_t edits = l->plan->adds + MIN(l->plan->moves, n);
+
+	return 1 + edits * (l->m->ndomains + n) * n * (1 + l->m->nshared) / 64;
+}
+
+/* A replica in a further datacenter would be a local quorum of its own. */
+static unsigned level_to_stay_in(const struct model *m, const struct layout_plan *plan)
+{
+	const unsigned local = local_quorum_level(&m->services[plan->service].sem, TARGET_WRITES);
+
+	if (local && local < plan->level)
+		return local;
+	return plan->may_leave_region ? 0 : region_level(m);
+}
+
+static struct shard_layout begin_layout(struct adviser *adviser, const struct layout_plan *plan)
+{
+	return (struct shard_layout){
+		.m = adviser->m,
+		.room = room_for(adviser, plan->service),
+		.plan = plan,
+		.region = level_to_stay_in(adviser->m, plan),
+		.arrivals = xcalloc(adviser->m->ndomains, sizeof(uint32_t)),
+		.within = ROOT,
+	};
+}
+
+static void end_layout(struct shard_layout *l)
+{
+	free_all(l->arrivals, l->members.at);
+}
+
+bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret)
+{
+	const struct model *m = adviser->m;
+	const struct service *sv = &m->services[plan->service];
+	const uint32_t nshards = plan->nshards ? plan->nshards : sv->nshards;
+	const size_t before = ret->len;
+	bool fits = afford(adviser, m->ndomains / 64);
+
+	if (!fits)
+		return false;
+	CLEANUP(end_layout) struct shard_layout l = begin_layout(adviser, plan);
+	for (uint32_t i = 0; fits && i < nshards; i++) {
+		l.shard = plan->nshards ? plan->shards[i] : sv->first_shard + i;
+		fits = afford(adviser, work_of_layout(&l)) && lay_out_shard(&l, ret);
+	}
+	return fits && ret->len > before;
+}
+
+/* ---- the leaders of all shards ---- */
+
+static domain_id domain_of_leader(const struct shard_layout *l)
+{
+	const domain_id d = domain_at_level(l->m, *shard_places(l->m, l->shard), l->plan->level);
+
+	return d == NO_DOMAIN ? ROOT : d;
+}
+
+/*
+ * Moves the first replica of the shard to a domain with two leaders less. `leaders` is by domain.
+ */
+static void move_leader(struct shard_layout *l, uint32_t *leaders, edit_list *ret)
+{
+	const domain_id home = domain_of_leader(l);
+
+	members_of_shard(l->m, l->shard, &l->members);
+	struct replica_edit edit = {l->shard, 0, l->members.at->place, NO_DOMAIN, l->members.at->role};
+	for (l->within = 1; l->within < l->m->ndomains; l->within++) {
+		if (l->m->domains[l->within].level != l->plan->level ||
+		    leaders[l->within] + 2 > leaders[home])
+			continue;
+		edit.to = choose_place(l, edit, edit.from);
+		if (edit.to == NO_DOMAIN || count_neighbors(l, edit.to, l->plan->level, 0))
+			continue;
+		leaders[home]--;
+		leaders[l->within]++;
+		l->arrivals[edit.to]++;
+		vec_push(ret, edit);
+		return;
+	}
+}
+
+bool plan_leader_moves(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret)
+{
+	const struct model *m = adviser->m;
+	const struct service *sv = &m->services[plan->service];
+	const uint32_t end = sv->first_shard + sv->nshards;
+
+	if (plan->level == LEVEL_SHARED || has_derived_members(m, sv->first_shard))
+		return false;
+	if (!afford(adviser, (uint64_t)sv->nshards * m->level_count[plan->level] * m->ndomains / 64))
+		return false;
+	CLEANUP(end_layout) struct shard_layout l = begin_layout(adviser, plan);
+	CLEANUP(free_pointer) uint32_t *leaders = xcalloc(m->ndomains, sizeof(*leaders));
+	for (l.shard = sv->first_shard; l.shard < end; l.shard++)
+		leaders[domain_of_leader(&l)]++;
+	for (l.shard = sv->first_shard; l.shard < end; l.shard++)
+		move_leader(&l, leaders, ret);
+	return ret->len > 0;
+}

@@ -1,0 +1,123 @@
+/* new_homes - chooses the domains on which to restore a backup, or to start new instances */
+#include "advice/recovery/recovery_p.h"
+
+#include "base/bisect.h"
+#include "model/machines.h"
+#include "model/names.h"
+
+enum { MOST_COMPARED = 4096 };
+
+static bool is_isolated(const struct state *s, domain_id d)
+{
+	size_t n;
+	const struct cut *cuts = state_cuts(s, &n);
+
+	ARRAY_EACH(cut, cuts, n)
+		if (cut->other == NO_PLACE && place_covers(model_of_state(s), cut->place, d))
+			return true;
+	return false;
+}
+
+static void list_usable(struct new_homes *homes)
+{
+	const struct model *m = model_of_state(homes->s);
+	CLEANUP(free_pointer) bool *is_for_witnesses = xcalloc(m->ndomains, sizeof(bool));
+
+	homes->nreplicas = xcalloc(m->ndomains, sizeof(*homes->nreplicas));
+	ARRAY_EACH(d, m->replicas, m->nreplicas)
+		homes->nreplicas[*d]++;
+	find_witness_sites(m, is_for_witnesses);
+	for (domain_id d = 1; d < m->ndomains; d++)
+		if (!state_gone(homes->s, d) && !is_for_witnesses[d] && !is_isolated(homes->s, d) &&
+		    !is_unknown_domain(m, d))
+			vec_push(&homes->usable[m->domains[d].level], d);
+}
+
+struct candidates {
+	const domain_id *at;
+	size_t n;
+};
+
+/* Keeps those in the smallest domain around `d` that has at least `least` of them. */
+static struct candidates closest_to(const struct model *m, struct candidates all, domain_id d,
+                                    size_t least)
+{
+	for (; d != ROOT; d = m->domains[d].parent) {
+		const size_t first = first_from(all.at, all.n, sizeof(*all.at), d);
+		const size_t end = first_from(all.at, all.n, sizeof(*all.at), m->domains[d].end);
+
+		if (end - first >= least)
+			return (struct candidates){all.at + first, end - first};
+	}
+	return all;
+}
+
+static bool is_among(const domain_id *all, size_t n, domain_id d)
+{
+	ARRAY_EACH(one, all, n)
+		if (*one == d)
+			return true;
+	return false;
+}
+
+/* Returns the one with the fewest replicas. The shard's own domains are the last resort. */
+static domain_id emptiest(const struct new_homes *homes, struct candidates all, uint32_t shard,
+                          bool may_reuse, const place_list *chosen)
+{
+	const struct model *m = model_of_state(homes->s);
+	domain_id best = NO_DOMAIN, own = NO_DOMAIN;
+
+	ARRAY_EACH(d, all.at, MIN(all.n, (size_t)MOST_COMPARED)) {
+		if ((best != NO_DOMAIN && homes->nreplicas[*d] >= homes->nreplicas[best]) ||
+		    is_among(chosen->at, chosen->len, *d))
+			continue;
+		if (!is_among(shard_places(m, shard), shard_size(m, shard), *d))
+			best = *d;
+		else if (may_reuse)
+			own = *d;
+	}
+	return best == NO_DOMAIN ? own : best;
+}
+
+static domain_id first_voter(const struct model *m, uint32_t shard)
+{
+	uint32_t i = 0;
+
+	while (i + 1 < shard_size(m, shard) && shard_roles(m, shard)[i] != ROLE_VOTER)
+		i++;
+	return shard_places(m, shard)[i];
+}
+
+void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
+                      place_list *ret)
+{
+	const struct model *m = model_of_state(homes->s);
+	const domain_id old = first_voter(m, shard);
+	const place_list *usable = &homes->usable[m->domains[old].level];
+	size_t least = p->nnew;
+
+	if (!homes->nreplicas)
+		list_usable(homes);
+	if (!usable->len)
+		return;
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		least += shard_roles(m, shard)[i] != ROLE_BACKUP &&
+		         !state_gone(homes->s, shard_places(m, shard)[i]);
+	struct candidates all = closest_to(m, (struct candidates){usable->at, usable->len}, old, least);
+	all = closest_to(m, all, m->domains[p->near].parent, least);
+	while (ret->len < p->nnew) {
+		const domain_id d = emptiest(homes, all, shard, replaces_members(p->remedy), ret);
+
+		if (d == NO_DOMAIN)
+			return;
+		homes->nreplicas[d]++;
+		vec_push(ret, d);
+	}
+}
+
+void new_homes_release(struct new_homes *homes)
+{
+	ARRAY_EACH(usable, homes->usable, COUNT_OF(homes->usable))
+		vec_free(usable);
+	free(homes->nreplicas);
+}

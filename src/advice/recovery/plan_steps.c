@@ -1,0 +1,171 @@
+/* plan_steps - turns the remedies of a service's shards into steps with actions */
+#include "advice/recovery/recovery_p.h"
+
+#include "model/procedures.h"
+
+enum { MOST_NAMED_SHARDS = 2000 }; /* in one step, which compares each with all actions */
+
+size_t add_plan_step(struct planner *x, uint32_t service, enum remedy remedy)
+{
+	vec_push(&x->plan->steps, (struct recovery_step){.advice.model = x->m,
+	                                                 .remedy = remedy,
+	                                                 .stage = (uint32_t)x->stages.len,
+	                                                 .service = service,
+	                                                 .after = NO_SERVICE,
+	                                                 .ends_outage = true});
+	return x->plan->steps.len - 1;
+}
+
+void join_plan_step(struct planner *x, struct stopped_group *group, size_t step)
+{
+	group->step = step;
+	x->plan->steps.at[step].nshards += group->nshards;
+	vec_push(&x->plan->steps.at[step].situations, group->situation);
+}
+
+static enum verb verb_of(enum remedy remedy)
+{
+	if (remedy == REMEDY_DEPLOY || remedy == REMEDY_ADD)
+		return VERB_ADD;
+	if (remedy == REMEDY_REFILL)
+		return VERB_REPAIR;
+	return replaces_members(remedy) ? VERB_RESTORE : VERB_ACCEPT;
+}
+
+static bool is_same_remedy(const struct prescription *a, const struct prescription *b)
+{
+	return a->remedy == b->remedy && a->nnew == b->nnew && a->keeps_leader == b->keeps_leader;
+}
+
+static uint32_t count_shards_like(const struct planner *x, const struct stopped_group *first)
+{
+	const struct planned_service *own = &x->services[first->service];
+	uint32_t n = 0;
+
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (is_same_remedy(&group->next, &first->next))
+			n += group->nshards;
+	return n;
+}
+
+/* Returns whether an action on the whole service does nothing to a group that isn't planned. */
+static bool is_harmless_to(const struct stopped_group *group, const struct prescription *p)
+{
+	if (group->fate == FATE_RECOVERS || is_same_remedy(&group->next, p))
+		return true;
+	if (replaces_members(p->remedy))
+		return group->fate == FATE_GONE;
+	return !group->next.reacts_to_accept ||
+	       (group->next.remedy && verb_of(group->next.remedy) == VERB_ACCEPT);
+}
+
+/* In a partition, an accept would give the shards that run a second leader. */
+static bool can_name_service(const struct planner *x, const struct stopped_group *first)
+{
+	const struct planned_service *own = &x->services[first->service];
+
+	if (first->next.remedy == REMEDY_REFILL ||
+	    count_shards_like(x, first) == x->m->services[first->service].nshards)
+		return true;
+	if (verb_of(first->next.remedy) == VERB_ADD || state_partitioned(x->start))
+		return false;
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (!is_harmless_to(group, &first->next))
+			return false;
+	return true;
+}
+
+/* `shard` can be NO_SHARD. At this point, the places of the step are only new ones. */
+static void list_actions_on(const struct recovery_step *step, uint32_t shard, action_list *ret)
+{
+	struct action action = action_on(verb_of(step->remedy), NO_PLACE, NO_PLACE);
+
+	action.service = action.verb == VERB_REPAIR ? NO_SERVICE : step->service;
+	action.shard = shard;
+	if (!step->places.len)
+		vec_push(ret, action);
+	VEC_EACH(place, &step->places) {
+		action.place = *place;
+		vec_push(ret, action);
+	}
+}
+
+static void set_actions(struct planner *x, struct recovery_step *step, bool names_service)
+{
+	const struct service *sv = &x->m->services[step->service];
+	CLEANUP(vec_release) action_list actions = {0};
+
+	if (names_service)
+		list_actions_on(step, NO_SHARD, &actions);
+	for (uint32_t g = sv->first_shard; !names_service && g < sv->first_shard + sv->nshards; g++)
+		if (is_step_for(step, state_transition(x->start, g)))
+			list_actions_on(step, g, &actions);
+	const struct step all = {ARENA_COPY(&x->plan->arena, &actions), (uint32_t)actions.len};
+	step->advice.steps = arena_copy(&x->plan->arena, &all, sizeof(all));
+	step->advice.nsteps = 1;
+}
+
+static void give_up_on_like(struct planner *x, const struct stopped_group *first, enum fate fate)
+{
+	const struct planned_service *own = &x->services[first->service];
+	const struct prescription given_up = first->next;
+
+	ARRAY_EACH(group, own->groups, own->ngroups) {
+		if (!is_same_remedy(&group->next, &given_up))
+			continue;
+		group->next.remedy = REMEDY_NONE;
+		group->fate = fate;
+		group->is_open = false;
+	}
+}
+
+static void add_remedy_step(struct planner *x, const struct stopped_group *first)
+{
+	const struct planned_service *own = &x->services[first->service];
+	const struct prescription *p = &first->next;
+	const bool names_service = can_name_service(x, first);
+	place_list homes = {0};
+
+	if (!names_service && count_shards_like(x, first) > MOST_NAMED_SHARDS) {
+		give_up_on_like(x, first, FATE_NOT_TRIED);
+		return;
+	}
+	if (p->nnew)
+		choose_new_homes(&x->homes, first->sample, p, &homes);
+	if (p->nnew && !homes.len) {
+		give_up_on_like(x, first, FATE_NO_ROOM);
+		return;
+	}
+	const size_t index = add_plan_step(x, first->service, p->remedy);
+	struct recovery_step *step = &x->plan->steps.at[index];
+
+	step->places = homes;
+	step->how = p->how;
+	step->keeps_leader = p->keeps_leader;
+	step->manual = p->manual;
+	step->may_be_impossible = p->remedy == REMEDY_FORCE &&
+	                          procedures_of(&x->m->services[first->service])->forcing ==
+	                              FORCING_UNKNOWN;
+	ARRAY_EACH(group, own->groups, own->ngroups) {
+		if (!is_same_remedy(&group->next, p))
+			continue;
+		join_plan_step(x, group, index);
+		group->taken |= 1u << p->remedy;
+		step->has_choice |= group->next.has_choice;
+	}
+	set_actions(x, step, names_service);
+	if (step->nshards == 1 && (p->remedy == REMEDY_PROMOTE || p->remedy == REMEDY_FORCE))
+		list_survivors(planned_state(x), first->sample, p, &step->places);
+	/* whoever has just promoted a replica lowers its quorum at once */
+	if (p->remedy != REMEDY_LOWER || !own->has_steps)
+		estimate_time(step, shard_semantics(x->m, first->sample));
+}
+
+void add_remedy_steps(struct planner *x, uint32_t service)
+{
+	const struct planned_service *own = &x->services[service];
+
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->next.remedy && group->step == NO_PLAN_STEP)
+			add_remedy_step(x, group);
+}

@@ -1,0 +1,404 @@
+/*
+ * planner - orders the remedies of all services, and takes them on a copy of the state
+ *
+ * This is list scheduling: each stage has the remedies of all services whose dependencies run again
+ * or were given up. If a shard stays down despite a remedy, the planner starts again without that
+ * one, so that no plan sacrifices data for nothing.
+ */
+#include "advice/recovery/recovery.h"
+#include "advice/recovery/recovery_p.h"
+#include "model/service.h"
+
+enum {
+	FEWEST_STAGES = 32,      /* that are allowed */
+	STAGE_ALLOWANCE = 60000, /* stages times groups */
+	SAMPLED_FROM = 1000,     /* shards of a service */
+};
+
+/* ---- what has stopped ---- */
+
+static void group_stopped_shards(struct planner *x, uint32_t service, uint32_t *nshards_in)
+{
+	const struct service *sv = &x->m->services[service];
+	const size_t first = x->groups.len;
+
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		const transition_id situation = state_transition(x->start, g);
+
+		if (!nshards_in[situation]++ && !is_running(state_outcome(x->start, g)))
+			vec_push(&x->groups, (struct stopped_group){
+									 .situation = situation, .service = service, .sample = g});
+	}
+	for (size_t i = first; i < x->groups.len; i++)
+		x->groups.at[i].nshards = nshards_in[x->groups.at[i].situation];
+}
+
+static void find_groups(struct planner *x)
+{
+	CLEANUP(free_pointer)
+	uint32_t *nshards_in = xcalloc(engine_transition_count(state_engine(x->start)) + 1,
+	                               sizeof(*nshards_in));
+
+	for (uint32_t v = 0; v < x->m->nservices; v++) {
+		const struct service *sv = &x->m->services[v];
+		struct summary sum;
+
+		state_service_summary(x->start, v, &sum);
+		if (sum.stopped && !is_part_of_service(sv))
+			group_stopped_shards(x, v, nshards_in);
+		ARRAY_EACH(need, sv->needs, sv->nneeds)
+			x->services[need->service].is_needed = true;
+	}
+	VEC_EACH(group, &x->groups)
+		if (!x->services[group->service].ngroups++)
+			x->services[group->service].groups = group;
+}
+
+static bool is_open(const struct planned_service *own)
+{
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->is_open)
+			return true;
+	return false;
+}
+
+static bool is_down(const struct planned_service *own)
+{
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->fate != FATE_RECOVERS)
+			return true;
+	return false;
+}
+
+/* ---- dependencies ---- */
+
+static bool is_only_to_start(const struct need *need)
+{
+	return need->mode == NEED_START || need->mode == NEED_NO_NEW_MEMBERS;
+}
+
+/* Returns whether some of its shards need members that have yet to start. */
+static bool has_to_start(const struct planned_service *own)
+{
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->before.starting || !group->before.live || group->before.data >= DATA_BACKUP)
+			return true;
+	return false;
+}
+
+static bool has_open_dependency(const struct planner *x, uint32_t service, bool also_to_start)
+{
+	const struct service *sv = &x->m->services[service];
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if ((also_to_start || !is_only_to_start(need)) && is_open(&x->services[need->service]))
+			return true;
+	return false;
+}
+
+/* An accept overrides a coordinator that is down, but the tools of most products need it. */
+static bool is_blocked_by(const struct planner *x, const struct stopped_group *group,
+                          const struct unmet_need *unmet)
+{
+	const struct planned_service *needed = &x->services[unmet->service];
+
+	if (unmet->met || is_part_of_service(&x->m->services[unmet->service]))
+		return false;
+	if (unmet->mode == NEED_START || unmet->mode == NEED_NO_NEW_MEMBERS)
+		return !is_open(needed) && (group->before.starting || group->next.nnew);
+	if (!group->next.remedy)
+		return true;
+	if (unmet->mode == NEED_FREEZE)
+		return x->m->services[group->service].sem.coordinator != COORDINATOR_LEADERS;
+	return unmet->within == NO_DOMAIN;
+}
+
+/* Returns the dependency without which no remedy helps, or NO_SERVICE. */
+static uint32_t find_blocking(const struct planner *x, const struct stopped_group *group)
+{
+	const struct service *sv = &x->m->services[group->service];
+	struct shard_why why = {.replicas = NULL};
+
+	if (!sv->nneeds)
+		return NO_SERVICE;
+	state_why(planned_state(x), group->sample, &why);
+	ARRAY_EACH(unmet, why.all_unmet, why.nunmet)
+		if (is_blocked_by(x, group, unmet))
+			return unmet->service;
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (group->next.nnew && need->mode == NEED_START && is_down(&x->services[need->service]) &&
+		    !is_open(&x->services[need->service]))
+			return need->service;
+	return NO_SERVICE;
+}
+
+/* ---- the remedies of a stage ---- */
+
+static void choose_remedy(struct planner *x, struct stopped_group *group)
+{
+	group->next = prescribe(planned_state(x), group->sample, group->useless | group->taken);
+	const uint32_t blocking = find_blocking(x, group);
+
+	if (group->next.remedy && blocking == NO_SERVICE)
+		return;
+	group->next.remedy = REMEDY_NONE;
+	group->is_open = false;
+	group->fate = group->next.obstacle;
+	if (blocking == NO_SERVICE || group->fate == FATE_GONE)
+		return;
+	group->fate = FATE_WAITS;
+	x->plan->services[group->service].waits_for = blocking;
+}
+
+/* Returns whether a step over all shards would show no more than their samples do. */
+static bool are_samples_enough(const struct planner *x, uint32_t service)
+{
+	const struct service *sv = &x->m->services[service];
+	const struct planned_service *own = &x->services[service];
+
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->next.remedy && (group->next.nnew || group->next.remedy == REMEDY_RESTORE ||
+		                           !is_running(&group->next.accepted)))
+			return false;
+	return x->may_sample && sv->nshards >= SAMPLED_FROM && !own->is_needed && !sv->vital_shards;
+}
+
+static void treat_service(struct planner *x, uint32_t service)
+{
+	struct planned_service *own = &x->services[service];
+
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->is_open)
+			choose_remedy(x, group);
+	add_remedy_steps(x, service);
+	own->is_sampled = are_samples_enough(x, service);
+}
+
+static void treat_ready_services(struct planner *x)
+{
+	ARRAY_EACH(v, engine_service_order(state_engine(x->start)), x->m->nservices)
+		if (is_open(&x->services[*v]) &&
+		    !has_open_dependency(x, *v, has_to_start(&x->services[*v])))
+			treat_service(x, *v);
+}
+
+/* Treats one of the services that wait for each other to start. Returns false if there is none. */
+static bool break_cycle(struct planner *x)
+{
+	ARRAY_EACH(v, engine_service_order(state_engine(x->start)), x->m->nservices) {
+		if (!is_open(&x->services[*v]) || has_open_dependency(x, *v, false))
+			continue;
+		treat_service(x, *v);
+		return true;
+	}
+	return false;
+}
+
+/* Returns false if nothing is left to try. */
+static bool choose_stage(struct planner *x)
+{
+	const size_t first = x->plan->steps.len;
+
+	VEC_EACH(group, &x->groups) {
+		group->step = NO_PLAN_STEP;
+		group->next.remedy = REMEDY_NONE;
+		if (group->fate != FATE_RECOVERS)
+			group->before = *state_outcome(planned_state(x), group->sample);
+	}
+	do
+		treat_ready_services(x);
+	while (x->plan->steps.len == first && break_cycle(x) && x->plan->steps.len == first);
+	return x->plan->steps.len > first;
+}
+
+/* ---- their result ---- */
+
+/* Lists the actions from step `first` on. One accept can stand for several remedies. */
+static void list_stage_actions(const struct planner *x, size_t first, bool with_sampled,
+                               action_list *ret)
+{
+	uint32_t accepted = NO_SERVICE;
+
+	ARRAY_EACH(step, x->plan->steps.at + first, x->plan->steps.len - first) {
+		if (x->services[step->service].is_sampled && !with_sampled)
+			continue;
+		ARRAY_EACH(action, step->advice.steps->actions, step->advice.steps->nactions) {
+			if (action->verb != VERB_ACCEPT || action->service != accepted)
+				vec_push(ret, *action);
+			if (action->verb == VERB_ACCEPT && action->shard == NO_SHARD)
+				accepted = action->service;
+		}
+	}
+}
+
+/* Returns the step of a group that runs again without a remedy. */
+static size_t step_to_follow(struct planner *x, uint32_t service)
+{
+	const struct recovery_step *last = &x->plan->steps.at[x->plan->steps.len - 1];
+
+	if (last->service == service && last->remedy == REMEDY_NONE)
+		return x->plan->steps.len - 1;
+	return add_plan_step(x, service, REMEDY_NONE);
+}
+
+static void note_result(struct planner *x, struct stopped_group *group)
+{
+	const bool is_sample = x->services[group->service].is_sampled && group->next.remedy;
+	const struct outcome after = is_sample ? group->next.accepted :
+	                                         *state_outcome(planned_state(x), group->sample);
+
+	if (is_running(&after)) {
+		group->fate = FATE_RECOVERS;
+		group->is_open = false;
+		if (group->step == NO_PLAN_STEP)
+			join_plan_step(x, group, step_to_follow(x, group->service));
+	}
+	if (group->step == NO_PLAN_STEP)
+		return;
+	struct recovery_step *step = &x->plan->steps.at[group->step];
+	const struct semantics *sem = shard_semantics(x->m, group->sample);
+
+	step->ends_outage &= is_running(&after);
+	step->loss = greater_loss(step->loss,
+	                          loss_of_remedy(step->remedy, sem, &group->before, &after));
+	if (!step->remedy)
+		step->takes = duration_max(step->takes, state_own_pause(planned_state(x), group->sample));
+}
+
+/* Returns the dependency that the plan has brought back last, or NO_SERVICE. */
+static uint32_t last_dependency(const struct planner *x, uint32_t service)
+{
+	const struct service *sv = &x->m->services[service];
+	uint32_t last = NO_SERVICE;
+	duration latest = 0;
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds) {
+		const duration done = x->plan->services[need->service].done_after;
+
+		if (!x->services[need->service].has_steps || duration_max(done, latest) != done ||
+		    (is_only_to_start(need) && !has_to_start(&x->services[service])))
+			continue;
+		last = need->service;
+		latest = done;
+	}
+	return last;
+}
+
+/* The steps of a service begin after its dependencies, and after its own earlier steps. */
+static void schedule_service(struct planner *x, uint32_t service)
+{
+	struct planned_service *own = &x->services[service];
+	duration *done = &x->plan->services[service].done_after;
+	const uint32_t after = last_dependency(x, service);
+	const duration begins = duration_max(
+		*done, after == NO_SERVICE ? 0 : x->plan->services[after].done_after);
+
+	ARRAY_EACH(group, own->groups, own->ngroups) {
+		if (group->step == NO_PLAN_STEP)
+			continue;
+		struct recovery_step *step = &x->plan->steps.at[group->step];
+
+		step->after = after;
+		step->done_after = duration_add(begins, step->takes);
+		*done = duration_max(*done, step->done_after);
+		own->has_steps = true;
+	}
+	/* shards that have only stopped with another one are back with it */
+	ARRAY_EACH(group, own->groups, own->ngroups)
+		if (group->step != NO_PLAN_STEP && !group->next.remedy)
+			x->plan->steps.at[group->step].done_after = *done;
+}
+
+static void take_stage(struct planner *x, size_t first)
+{
+	CLEANUP(vec_release) action_list all = {0}, taken = {0};
+	const uint32_t *order = engine_service_order(state_engine(x->start));
+
+	list_stage_actions(x, first, true, &all);
+	list_stage_actions(x, first, false, &taken);
+	if (taken.len && !x->trial)
+		x->trial = state_clone(x->start);
+	if (taken.len)
+		state_step(x->trial, &(struct step){taken.at, (uint32_t)taken.len}, NULL);
+	ARRAY_EACH(v, order, x->m->nservices) {
+		ARRAY_EACH(group, x->services[*v].groups, x->services[*v].ngroups)
+			if (group->fate != FATE_RECOVERS)
+				note_result(x, group);
+		schedule_service(x, *v);
+	}
+	vec_push(&x->stages, (struct step){ARENA_COPY(&x->plan->arena, &all), (uint32_t)all.len});
+}
+
+/* ---- attempts ---- */
+
+static void attempt_plan(struct planner *x)
+{
+	*x->plan = (struct recovery_plan){.advice.model = x->m};
+	x->plan->services = arena_alloc(&x->plan->arena,
+	                                (x->m->nservices + 1ul) * sizeof(*x->plan->services));
+	x->homes = (struct new_homes){.s = x->start};
+	VEC_EACH(group, &x->groups) {
+		group->taken = 0;
+		group->is_open = true;
+		group->fate = FATE_NOT_TRIED;
+		x->services[group->service].has_steps = x->services[group->service].is_sampled = false;
+	}
+	for (size_t first = 0; x->stages.len < x->most_stages && choose_stage(x);
+	     first = x->plan->steps.len)
+		take_stage(x, first);
+	new_homes_release(&x->homes);
+}
+
+/* Excludes the remedies of each group that stayed down. Returns whether there was any. */
+static bool exclude_useless(struct planner *x)
+{
+	bool any = false;
+
+	VEC_EACH(group, &x->groups) {
+		if (group->fate == FATE_RECOVERS || !group->taken)
+			continue;
+		group->useless |= group->taken;
+		any = true;
+	}
+	return any;
+}
+
+static void end_attempt(struct planner *x)
+{
+	if (x->trial)
+		state_free(x->trial);
+	x->trial = NULL;
+	vec_free(&x->stages);
+}
+
+void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret)
+{
+	struct planner x = {.start = s, .m = model_of_state(s), .may_sample = may_sample, .plan = ret};
+
+	x.services = xcalloc(x.m->nservices + 1ul, sizeof(*x.services));
+	find_groups(&x);
+	x.most_stages = FEWEST_STAGES + STAGE_ALLOWANCE / (x.groups.len + 1);
+	attempt_plan(&x);
+	while (exclude_useless(&x)) {
+		x.most_stages -= (x.stages.len + 1) / 2;
+		end_attempt(&x);
+		recovery_plan_release(ret);
+		attempt_plan(&x);
+	}
+	conclude_plan(&x);
+	end_attempt(&x);
+	free_all(x.services, x.groups.at);
+}
+
+void plan_recovery(const struct state *s, struct recovery_plan *ret)
+{
+	make_plan(s, false, ret);
+}
+
+void recovery_plan_release(struct recovery_plan *plan)
+{
+	VEC_EACH(step, &plan->steps)
+		free_all(step->situations.at, step->places.at);
+	vec_free(&plan->steps);
+	arena_release(&plan->arena);
+}

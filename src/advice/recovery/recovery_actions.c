@@ -1,0 +1,369 @@
+/* recovery_actions - chooses what an operator does next for one shard that has stopped */
+#include "advice/recovery/recovery_p.h"
+
+#include "engine/harm.h"
+#include "engine/quorum_count.h"
+#include "model/offers.h"
+#include "model/procedures.h"
+
+/* What is left of a shard. */
+struct remnant {
+	const struct state *s;
+	const struct service *sv;
+	const struct semantics *sem;
+	const struct shard_why *why;
+	uint32_t votes, votes_up;
+	uint32_t copies, standbys; /* that are up */
+	uint32_t replaced;         /* members that are up, but empty */
+	bool has_drained_copy, has_voter_apart;
+	domain_id backup; /* or NO_DOMAIN */
+};
+
+static bool is_up(const struct state *s, const struct replica_why *r)
+{
+	return r->role < ROLES && !state_gone(s, r->place) && !r->empty && !r->cut_off;
+}
+
+static bool is_survivor(const struct state *s, const struct replica_why *r)
+{
+	return is_up(s, r) && role_info[r->role].holds_live_copy;
+}
+
+static void count_member(struct remnant *left, const struct replica_why *r)
+{
+	const struct role_info *role = &role_info[r->role];
+	const uint8_t gone = state_gone(left->s, r->place);
+
+	left->votes += role->votes && !r->outside;
+	left->votes_up += role->votes && !r->outside && is_up(left->s, r);
+	left->copies += is_survivor(left->s, r);
+	left->standbys += is_survivor(left->s, r) && !role->votes;
+	left->replaced += !gone && r->empty && role->holds_live_copy;
+	left->has_drained_copy |= gone == GONE_DOWN && role->holds_live_copy;
+	if (r->role == ROLE_BACKUP && r->present)
+		left->backup = r->place;
+}
+
+/* Returns whether a voter is up that doesn't reach the first or the last copy that is up. */
+static bool has_voter_apart(const struct state *s, const struct shard_why *why)
+{
+	domain_id first = NO_DOMAIN, last = NO_DOMAIN;
+
+	if (!state_partitioned(s))
+		return false;
+	ARRAY_EACH(r, why->replicas, why->nreplicas) {
+		if (r->role == ROLES || !role_info[r->role].holds_live_copy || state_gone(s, r->place))
+			continue;
+		first = first == NO_DOMAIN ? r->place : first;
+		last = r->place;
+	}
+	ARRAY_EACH(r, why->replicas, why->nreplicas)
+		if (r->role == ROLE_VOTER && !state_gone(s, r->place) &&
+		    (r->cut_off || !state_connected(s, first, r->place) ||
+		     !state_connected(s, last, r->place)))
+			return true;
+	return false;
+}
+
+static struct remnant find_remnant(const struct state *s, const struct shard_why *why)
+{
+	struct remnant left = {.s = s,
+	                       .sv = &why->model->services[model_service_of(why->model, why->shard)],
+	                       .sem = shard_semantics(why->model, why->shard),
+	                       .why = why,
+	                       .backup = NO_DOMAIN,
+	                       .has_voter_apart = has_voter_apart(s, why)};
+
+	ARRAY_EACH(r, why->replicas, why->nreplicas)
+		if (r->role < ROLES)
+			count_member(&left, r);
+	return left;
+}
+
+/* ---- what an accept stands for ---- */
+
+static bool has_manual_failover(const struct semantics *sem)
+{
+	return sem->failover == FAILOVER_MANUAL || sem->failover == FAILOVER_REFILL ||
+	       sem->failover == FAILOVER_OPERATOR;
+}
+
+static enum remedy remedy_with_majority(const struct remnant *left, const struct outcome *after)
+{
+	const bool has_majority = 2 * left->votes_up > left->votes;
+
+	if (has_majority && after->started)
+		return REMEDY_START;
+	if (left->standbys && (has_manual_failover(left->sem) || left->sv->regional))
+		return REMEDY_PROMOTE;
+	return REMEDY_FORCE;
+}
+
+static enum remedy remedy_of_accept(const struct remnant *left, const struct outcome *after)
+{
+	if (after->overwritten)
+		return REMEDY_EMPTY;
+	if (can_lower_quorum(left->sem) && after->fallback && !left->why->outcome.fallback)
+		return REMEDY_LOWER;
+	if (writes_need_majority(left->sem))
+		return remedy_with_majority(left, after);
+	if (!after->accepted)
+		return REMEDY_START;
+	return left->sem->has_leader || left->standbys ? REMEDY_PROMOTE : REMEDY_FORCE;
+}
+
+static bool has_live_leader(const struct shard_why *why)
+{
+	return why->outcome.leader < why->nreplicas && why->replicas[why->outcome.leader].live;
+}
+
+/* A shard that only waits for its dependencies needs no procedure of its product. */
+static bool waits_for_operator(const struct shard_why *why)
+{
+	return why->waiting || why->outcome.incomplete;
+}
+
+static const char *procedure_for(const struct remnant *left, const struct prescription *p)
+{
+	const char *const *of = procedures_of(left->sv)->of;
+	const char *start = left->sem->start_command;
+
+	switch (p->remedy) {
+	case REMEDY_START:
+		if (!waits_for_operator(left->why))
+			return NULL;
+		if (start)
+			return start;
+		return of[PROCEDURE_START] ? of[PROCEDURE_START] : of[PROCEDURE_PROMOTE];
+	case REMEDY_LOWER:
+		return of[PROCEDURE_LOWER];
+	case REMEDY_PROMOTE:
+		if (p->keeps_leader)
+			return of[PROCEDURE_ENLIST];
+		return of[PROCEDURE_PROMOTE] ? of[PROCEDURE_PROMOTE] : start;
+	case REMEDY_FORCE:
+		return of[PROCEDURE_FORCE];
+	case REMEDY_RESTORE:
+		return of[PROCEDURE_RESTORE];
+	default:
+		return NULL;
+	}
+}
+
+static const char *manual_for(const struct remnant *left, enum remedy remedy)
+{
+	const bool is_covered = remedy == REMEDY_LOWER || remedy == REMEDY_PROMOTE ||
+	                        remedy == REMEDY_FORCE ||
+	                        (remedy == REMEDY_RESTORE && procedures_of(left->sv)->covers_restore) ||
+	                        (remedy == REMEDY_START && waits_for_operator(left->why));
+
+	return is_covered ? procedures_of(left->sv)->of[PROCEDURE_SOURCE] : NULL;
+}
+
+/* ---- what a careful operator doesn't do ---- */
+
+/*
+ * Without a procedure, only a group that votes is assumed to have one, and the plan says so. A
+ * provider lets nobody force a minority.
+ */
+static enum fate objection_to_force(const struct remnant *left)
+{
+	const struct procedures *known = procedures_of(left->sv);
+
+	if (known->forcing == FORCING_POSSIBLE)
+		return FATE_RECOVERS;
+	if (known->forcing == FORCING_NEVER || (left->sv->regional && writes_need_majority(left->sem)))
+		return FATE_UNSUPPORTED;
+	return left->sem->has_leader || !left->sem->min_fragments ? FATE_RECOVERS : FATE_NO_WAY;
+}
+
+/* Returns FATE_RECOVERS if nothing speaks against the remedy. */
+static enum fate objection_to(const struct remnant *left, enum remedy remedy,
+                              const struct outcome *accepted)
+{
+	const bool is_switchover = remedy == REMEDY_PROMOTE && accepted->step_data == DATA_SAFE;
+
+	if (left->has_voter_apart && remedy != REMEDY_DEPLOY)
+		return FATE_PARTITIONED;
+	if (left->has_drained_copy && needs_fencing(remedy) && !is_switchover)
+		return FATE_SHUT_DOWN;
+	return remedy == REMEDY_FORCE ? objection_to_force(left) : FATE_RECOVERS;
+}
+
+/* ---- new members ---- */
+
+/* The hosts of virtual machines and the members of a quorum aren't simply started elsewhere. */
+static bool can_be_deployed(const struct remnant *left)
+{
+	return !left->sem->min_fragments && !writes_need_majority(left->sem) && !left->sv->implied &&
+	       !left->sem->has_leader && left->sem->data_in != DATA_IN_NEEDS &&
+	       !offers_of(left->sv)->never_adds && !left->why->outcome.held;
+}
+
+/* Returns whether a leader copies its data to a new member even while it accepts no writes. */
+static bool can_grow(const struct remnant *left)
+{
+	return left->sem->min_fragments == 1 && left->sem->has_leader && !left->sv->regional &&
+	       !writes_need_majority(left->sem) && !offers_of(left->sv)->never_adds &&
+	       !can_lower_quorum(left->sem) && !left->why->outcome.held;
+}
+
+static bool can_be_recreated(const struct remnant *left)
+{
+	const struct model *m = left->why->model;
+
+	return left->backup == NO_DOMAIN && !left->why->outcome.held &&
+	       is_disposable(m, model_service_of(m, left->why->shard));
+}
+
+static uint32_t count_missing_instances(const struct remnant *left)
+{
+	const struct quorum_count count = count_quorum(left->s, left->why);
+
+	return count.needed > count.up ? count.needed - count.up : 1;
+}
+
+/* Returns the size of the smallest cluster that has all data, and meets the fixed quorums. */
+static uint32_t count_members_to_restore(const struct semantics *sem)
+{
+	const struct expr *const quorums[] = {&sem->quorums.write, &sem->quorums.read,
+	                                      &sem->quorums.ack};
+	uint32_t n = sem->min_fragments;
+
+	ARRAY_EACH(quorum, quorums, COUNT_OF(quorums))
+		ARRAY_EACH(term, (*quorum)->terms, (*quorum)->nterms)
+			n = MAX(n, term_votes(term, 1));
+	return n;
+}
+
+/* Returns a domain in which a dependency runs, or ROOT. */
+static domain_id home_of_dependency(const struct remnant *left)
+{
+	const struct model *m = left->why->model;
+
+	ARRAY_EACH(need, left->sv->needs, left->sv->nneeds) {
+		const struct service *needed = &m->services[need->service];
+		const uint32_t g = needed->first_shard;
+
+		for (uint32_t i = 0; needed->nshards && !needed->outside && i < shard_size(m, g); i++)
+			if (shard_roles(m, g)[i] != ROLE_BACKUP && !state_gone(left->s, shard_places(m, g)[i]))
+				return shard_places(m, g)[i];
+	}
+	return ROOT;
+}
+
+/* ---- the choice ---- */
+
+static remedy_set possible_remedies(const struct remnant *left, const struct prescription *p)
+{
+	remedy_set possible = 0;
+
+	if (left->why->outcome.writes != ANSWER_NO || left->sv->outside ||
+	    left->why->outcome.stopped_by_shard)
+		return 0;
+	if (!p->reacts_to_accept && is_running(&p->accepted))
+		return 1u << REMEDY_REFILL;
+	/* a new leader may still need a lower quorum, or a second replica */
+	if (p->reacts_to_accept &&
+	    (is_running(&p->accepted) || can_lower_quorum(left->sem) || can_grow(left)))
+		possible |= 1u << remedy_of_accept(left, &p->accepted);
+	if (can_grow(left) && has_live_leader(left->why) && !is_running(&p->accepted))
+		possible |= 1u << REMEDY_ADD;
+	if (can_be_deployed(left))
+		possible |= 1u << REMEDY_DEPLOY;
+	if (left->backup != NO_DOMAIN && left->sem->min_fragments && !left->why->outcome.held)
+		possible |= 1u << REMEDY_RESTORE;
+	if (can_be_recreated(left))
+		possible |= 1u << REMEDY_RECREATE;
+	return possible;
+}
+
+static enum fate fate_without_remedy(const struct remnant *left)
+{
+	if (left->sv->outside)
+		return FATE_EXTERNAL;
+	if (left->why->outcome.data == DATA_LOST)
+		return FATE_GONE;
+	if (left->has_voter_apart)
+		return FATE_PARTITIONED;
+	return left->has_drained_copy ? FATE_SHUT_DOWN : FATE_NO_WAY;
+}
+
+static void add_details(const struct remnant *left, struct prescription *p)
+{
+	p->keeps_leader = p->remedy == REMEDY_PROMOTE && left->sem->has_leader &&
+	                  has_live_leader(left->why) && p->accepted.leader == left->why->outcome.leader;
+	p->how = procedure_for(left, p);
+	p->manual = manual_for(left, p->remedy);
+	p->has_choice = left->copies > 1 && left->sem->min_fragments;
+	if (p->remedy == REMEDY_DEPLOY || p->remedy == REMEDY_ADD) {
+		p->nnew = left->sem->has_fallback ? 1 : count_missing_instances(left);
+		p->near = home_of_dependency(left);
+	}
+	if (p->remedy == REMEDY_RESTORE && left->replaced < MAX(left->votes, 1u)) {
+		p->nnew = count_members_to_restore(left->sem);
+		p->near = left->backup;
+	}
+	if (p->remedy == REMEDY_RECREATE) {
+		p->nnew = count_members_to_restore(left->sem);
+		p->near = home_of_dependency(left);
+	}
+}
+
+struct prescription prescribe(const struct state *s, uint32_t shard, remedy_set excluded)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	const struct remnant left = find_remnant(s, &why);
+	struct prescription p = {.obstacle = fate_without_remedy(&left),
+	                         .accepted = state_outcome_if_accepted(s, shard)};
+
+	p.reacts_to_accept = p.accepted.accepted || p.accepted.started;
+	const remedy_set possible = possible_remedies(&left, &p) & ~excluded;
+	for (enum remedy remedy = REMEDY_REFILL; remedy < REMEDIES && !p.remedy; remedy++) {
+		if (!(possible >> remedy & 1))
+			continue;
+		const enum fate objection = objection_to(&left, remedy, &p.accepted);
+
+		if (objection == FATE_RECOVERS)
+			p.remedy = remedy;
+		p.obstacle = MAX(p.obstacle, objection);
+	}
+	add_details(&left, &p);
+	return p;
+}
+
+void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
+                    place_list *ret)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	const struct semantics *sem = shard_semantics(why.model, shard);
+	const uint16_t leader = p->accepted.leader;
+	const bool promotes = p->remedy == REMEDY_PROMOTE;
+
+	if (sem->copies.n && sem->copies.all < why.nreplicas)
+		return;
+	if (promotes && sem->has_leader && leader < why.nreplicas && leader != why.outcome.leader) {
+		vec_push(ret, why.replicas[leader].place);
+		return;
+	}
+	ARRAY_EACH(r, why.replicas, why.nreplicas) {
+		const bool is_listed = ret->len && ret->at[ret->len - 1] == r->place;
+
+		if (is_survivor(s, r) && !is_listed && !(promotes && role_info[r->role].votes))
+			vec_push(ret, r->place);
+	}
+}
+
+void estimate_time(struct recovery_step *step, const struct semantics *sem)
+{
+	duration work = sem->restore;
+
+	if (step->remedy != REMEDY_RESTORE && step->remedy != REMEDY_ADD &&
+	    step->remedy != REMEDY_REFILL) {
+		step->is_time_assumed = !sem->operator&& !has_manual_failover(sem);
+		work = step->is_time_assumed ? USUAL_OPERATOR_TIME : sem->operator;
+	}
+	if (step->remedy == REMEDY_PROMOTE)
+		work = duration_add(work, sem->promote);
+	step->takes = duration_add(duration_add(sem->detect, work), sem->reroute);
+}

@@ -1,0 +1,121 @@
+/* recovery - what the parts of the recovery planner share */
+#ifndef ADVICE_RECOVERY_RECOVERY_P_H
+#define ADVICE_RECOVERY_RECOVERY_P_H
+
+#include "analysis/revive/recovery_plan.h"
+
+typedef VEC(struct action) action_list;
+typedef unsigned remedy_set; /* 1 << enum remedy */
+
+static inline const struct model *model_of_state(const struct state *s)
+{
+	return engine_model(state_engine(s));
+}
+
+/* Returns whether new members take the place of all old ones. Its action is a `restore`. */
+static inline bool replaces_members(enum remedy remedy)
+{
+	return remedy == REMEDY_RESTORE || remedy == REMEDY_RECREATE;
+}
+
+/* ---- losses.c ---- */
+
+struct recovery_loss loss_of_summary(const struct summary *sum);
+/* Returns what a remedy loses that wasn't lost for good before it. */
+struct recovery_loss loss_of_remedy(enum remedy remedy, const struct semantics *sem,
+                                    const struct outcome *before, const struct outcome *after);
+struct recovery_loss greater_loss(struct recovery_loss a, struct recovery_loss b);
+
+/* ---- new_homes.c ---- */
+
+/* The domains that can take new members. It starts with only the state. */
+struct new_homes {
+	const struct state *s;
+	place_list usable[MAX_LEVELS + 1]; /* by level, in ascending order */
+	uint32_t *nreplicas;               /* [ndomains] with those that the plan adds */
+};
+struct prescription;
+/* Chooses domains for the new members of a shard, or fewer if there is no room. */
+void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
+                      place_list *ret);
+void new_homes_release(struct new_homes *homes);
+
+/* ---- recovery_actions.c ---- */
+
+/* What to do next for a shard that has stopped. */
+struct prescription {
+	enum remedy remedy;
+	enum fate obstacle; /* for REMEDY_NONE */
+	const char *how, *manual;
+	bool reacts_to_accept; /* even if that isn't its remedy */
+	bool has_choice, keeps_leader;
+	struct outcome accepted; /* after an accept */
+	uint32_t nnew;           /* members that it needs on other domains */
+	domain_id near;          /* where these should be */
+};
+/* Chooses the remedy that loses the least, among those that aren't excluded. */
+struct prescription prescribe(const struct state *s, uint32_t shard, remedy_set excluded);
+/* Lists the members that an accept continues with. */
+void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
+                    place_list *ret);
+/* Sets `takes` and `is_time_assumed`. */
+void estimate_time(struct recovery_step *step, const struct semantics *sem);
+
+/* ---- planner.c ---- */
+
+/* The shards of a service that have stopped in the same situation. */
+struct stopped_group {
+	transition_id situation;
+	uint32_t service, sample, nshards;
+	remedy_set useless; /* it stayed down with them in an earlier attempt */
+	remedy_set taken;   /* in this attempt */
+	bool is_open;       /* it neither runs, nor has been given up */
+	enum fate fate;
+	struct outcome before; /* the current stage */
+	struct prescription next;
+	size_t step; /* its step in the current stage, or NO_PLAN_STEP */
+};
+#define NO_PLAN_STEP SIZE_MAX
+
+struct planned_service {
+	struct stopped_group *groups;
+	uint32_t ngroups;
+	bool is_needed; /* by another service */
+	bool has_steps;
+	bool is_sampled; /* its remedies are evaluated for the samples, and not taken on the state */
+};
+
+struct planner {
+	const struct state *start;
+	const struct model *m; /* of `start` */
+	struct state *trial;   /* NULL until a step is taken */
+	bool may_sample;
+	VEC(struct stopped_group) groups; /* by service */
+	struct planned_service *services; /* [nservices] */
+	struct new_homes homes;
+	size_t most_stages; /* the allowance of work, which shrinks with each attempt */
+	step_list stages;
+	struct recovery_plan *plan;
+};
+
+static inline const struct state *planned_state(const struct planner *x)
+{
+	return x->trial ? x->trial : x->start;
+}
+
+void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret);
+
+/* ---- plan_steps.c ---- */
+
+/* Adds a step of the current stage for each remedy that the groups of a service take next. */
+void add_remedy_steps(struct planner *x, uint32_t service);
+/* Returns the index of a new step without actions. */
+size_t add_plan_step(struct planner *x, uint32_t service, enum remedy remedy);
+void join_plan_step(struct planner *x, struct stopped_group *group, size_t step);
+
+/* ---- fates.c ---- */
+
+/* Fills in what becomes of each service, the totals, and the notes of the advice. */
+void conclude_plan(struct planner *x);
+
+#endif

@@ -1,0 +1,390 @@
+/* trial - applies a draft to the placement, asks again, and lists the problems that are left */
+#include "advice/adviser_p.h"
+
+#include "analysis/survive/survive.h"
+#include "check/missed_requirements.h"
+#include "model/names.h"
+
+/* ---- the allowance ---- */
+
+#define SEARCH_UNITS 4u /* of a work limit, for one unit of the allowance */
+
+bool afford(struct adviser *adviser, uint64_t work)
+{
+	if (work > adviser->allowance || work_ended(adviser->work_limit)) {
+		adviser->ran_out = true;
+		return false;
+	}
+	adviser->allowance -= work;
+	return true;
+}
+
+/* One hard search leaves half of the allowance to the others. */
+struct work_limit begin_search(const struct adviser *adviser)
+{
+	return work_limit_within(adviser->work_limit, 1 + adviser->allowance / 2 * SEARCH_UNITS);
+}
+
+bool end_search(struct adviser *adviser, const struct work_limit *search)
+{
+	adviser->allowance -= MIN(adviser->allowance, (search->spent + search->units) / SEARCH_UNITS);
+	adviser->ran_out |= work_ended(search);
+	return !work_ended(search);
+}
+
+static uint64_t work_of_trial(const struct adviser *adviser, const struct model_change *change)
+{
+	const struct model *m = adviser->origin;
+	const uint64_t analyzing = 200 + m->nreplicas / 6 + m->ndomains / 8 + 4ull * m->nservices;
+
+	if (!change_needs_loading(m, adviser->text, change))
+		return analyzing;
+	return 2 * analyzing + adviser->text->bytes / 16 + 60ull * m->nservices;
+}
+
+/* ---- drafts ---- */
+
+void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text)
+{
+	if (!text)
+		return;
+	VEC_EACH(note, notes)
+		if (note->kind == kind && !strcmp(note->text, text))
+			return;
+	vec_push(notes, (struct advice_note){kind, text});
+}
+
+static void append_change(struct advice_draft *draft, const struct model_change *change)
+{
+	ARRAY_EACH(edit, change->edits, change->nedits)
+		vec_push(&draft->edits, *edit);
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		vec_push(&draft->settings, *setting);
+}
+
+static struct model_change change_of_draft(const struct advice_draft *draft)
+{
+	return (struct model_change){draft->edits.at, draft->edits.len, draft->settings.at,
+	                             draft->settings.len};
+}
+
+void draft_append(struct advice_draft *draft, const struct advice_draft *more)
+{
+	const struct model_change change = change_of_draft(more);
+
+	append_change(draft, &change);
+	VEC_EACH(note, &more->notes)
+		add_advice_note(&draft->notes, note->kind, note->text);
+}
+
+void advice_draft_release(struct advice_draft *draft)
+{
+	free_all(draft->edits.at, draft->settings.at, draft->notes.at);
+}
+
+/* ---- the changed placement ---- */
+
+struct subject_of_trial {
+	struct changed_model changed;
+	struct engine *engine;
+	struct state *start;
+	struct analysis *analysis;
+};
+
+struct state *repeat_steps(const struct state *like, struct engine *e)
+{
+	struct state *s = state_new(e);
+
+	for (size_t i = 0; i < state_position(like); i++)
+		state_step(s, state_step_at(like, i), NULL);
+	return s;
+}
+
+static bool open_subject(struct adviser *adviser, const struct advice_draft *draft,
+                         struct subject_of_trial *ret)
+{
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+
+	append_change(&all, &adviser->made);
+	draft_append(&all, draft);
+	const struct model_change change = change_of_draft(&all);
+	if (!afford(adviser, work_of_trial(adviser, &change)))
+		return false;
+	if (!change_model(adviser->origin, adviser->text, &change, &ret->changed))
+		return false;
+	ret->engine = engine_new(ret->changed.model);
+	if (adviser->start)
+		ret->start = repeat_steps(adviser->start, ret->engine);
+	ret->analysis = ret->start ? analysis_after(ret->start) : analysis_new(ret->engine);
+	return true;
+}
+
+static void close_subject(struct subject_of_trial *s)
+{
+	analysis_free(s->analysis);
+	state_free(s->start);
+	engine_free(s->engine);
+	changed_model_release(&s->changed);
+}
+
+/* Returns [nservices], to be freed: the edited services, and all that need them. */
+static bool *find_concerned_services(const struct model *m, const struct advice_draft *draft)
+{
+	bool *concerned = xcalloc(m->nservices + 1ul, sizeof(*concerned));
+	bool has_grown = true;
+
+	VEC_EACH(edit, &draft->edits)
+		concerned[model_service_of(m, edit->shard)] = true;
+	VEC_EACH(setting, &draft->settings)
+		concerned[setting->service] = true;
+	while (has_grown) {
+		has_grown = false;
+		for (uint32_t v = 0; v < m->nservices; v++)
+			ARRAY_EACH(need, m->services[v].needs, m->services[v].nneeds)
+				if (concerned[need->service] && !concerned[v])
+					has_grown = concerned[v] = true;
+	}
+	return concerned;
+}
+
+/* ---- problems ---- */
+
+static uint64_t requirement_of_finding(const struct diag *d)
+{
+	return hash_text(hash_text(0, d->service), d->requirement);
+}
+
+uint64_t key_of_finding(const struct diag *d)
+{
+	const uint64_t key = hash_text(requirement_of_finding(d), d->code);
+
+	/* a time is one requirement, whichever failure is the worst for it */
+	if (!d->fault || d->fault->limit == LIMIT_RPO || d->fault->limit == LIMIT_RTO)
+		return key;
+	return hash_mix(key ^ hash_pair(d->fault->level, d->fault->ncauses > 0));
+}
+
+static struct open_problem problem_of_finding(struct arena *arena, const struct model *m,
+                                              const struct diag *d)
+{
+	struct open_problem p = {
+		.service = d->service ? service_named(m, d->service, strlen(d->service)) : NO_SERVICE,
+		.key = key_of_finding(d),
+		.requirement = requirement_of_finding(d),
+		.severity = d->severity,
+		.text = arena_strdup(arena, d->message),
+		.nshards = d->shards ? MAX(d->count, 1) : 0,
+	};
+
+	if (!strcmp(d->code, CODE_BEYOND_PRODUCT) || !strcmp(d->code, "FL314"))
+		p.severity = SEVERITY_ERROR;
+	p.shards = arena_copy(arena, d->shards, p.nshards * sizeof(*d->shards));
+	if (d->fault) {
+		struct fault *fault = arena_copy(arena, d->fault, sizeof(*fault));
+
+		fault->causes = arena_copy(arena, fault->causes, fault->ncauses * sizeof(*fault->causes));
+		p.fault = fault;
+	}
+	return p;
+}
+
+const struct open_problem *find_problem(const struct trial *t, uint64_t key)
+{
+	VEC_EACH(p, &t->problems)
+		if (p->key == key)
+			return p;
+	return NULL;
+}
+
+static bool survives_alone(struct analysis *a, uint32_t service, const struct survive_goal *goal,
+                           enum target target)
+{
+	struct survive_goal needed = *goal;
+
+	for (enum target t = 0; t < TARGETS; t++)
+		needed.targets[t] = t == target;
+	needed.min_replicas = 0;
+	CLASSES_EACH(i, a, service) {
+		struct survival s;
+
+		analysis_survive(a, i, &needed, &s);
+		if (s.undecided || !s.holds[target])
+			return false;
+	}
+	return true;
+}
+
+bool meets_demand(struct analysis *a, const struct demand *demand)
+{
+	const struct model *m = engine_model(analysis_engine(a));
+	const struct service *sv = &m->services[demand->service];
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (m->services[need->service].quorum_name && demand->target != TARGET_DATA &&
+		    !survives_alone(a, need->service, demand->goal, TARGET_WRITES))
+			return false;
+	return survives_alone(a, demand->service, demand->goal, demand->target);
+}
+
+static bool is_concerned(const bool *concerned, const struct open_problem *p)
+{
+	return !concerned || p->service == NO_SERVICE || p->is_objection || concerned[p->service];
+}
+
+/* Other services than the `concerned` ones keep their problems. With NULL, all are checked. */
+static void list_problems(struct adviser *adviser, const struct subject_of_trial *s,
+                          const bool *concerned, struct trial *t)
+{
+	CLEANUP(diag_release) struct diag_list findings = {0};
+	struct work_limit search = begin_search(adviser);
+
+	analysis_set_work_limit(s->analysis, &search);
+	check_services(s->analysis, concerned, &findings);
+	t->meets_demand = t->demand.goal && meets_demand(s->analysis, &t->demand);
+	analysis_set_work_limit(s->analysis, NULL);
+	t->is_valid = end_search(adviser, &search);
+	VEC_EACH(d, &findings.all) {
+		const struct open_problem p = problem_of_finding(&adviser->arena, s->changed.model, d);
+
+		if (is_concerned(concerned, &p) || !find_problem(adviser->unchanged, p.key))
+			vec_push(&t->problems, p);
+	}
+	if (concerned)
+		VEC_EACH(p, &adviser->unchanged->problems)
+			if (!is_concerned(concerned, p))
+				vec_push(&t->problems, *p);
+	if (adviser->ask)
+		adviser->ask(adviser, s->engine, &t->problems);
+}
+
+/* ---- trials ---- */
+
+/* Returns whether a problem is no worse than what its requirement had before. */
+static bool was_as_bad(const struct trial *before, const struct open_problem *p)
+{
+	VEC_EACH(old, &before->problems) {
+		if (old->requirement != p->requirement || old->severity < p->severity)
+			continue;
+		if (old->key == p->key ? p->nshards <= MAX(old->nshards, 1) || !old->nshards :
+		                         old->fault && old->fault->ailment == AILMENT_OUTAGE)
+			return true;
+	}
+	return false;
+}
+
+/* A warning without a fault, such as a doubt, is only something that remains. */
+static bool breaks_requirement(const struct adviser *adviser, const struct trial *t,
+                               const bool *concerned)
+{
+	VEC_EACH(p, &t->problems) {
+		const enum severity least = p->fault ? SEVERITY_WARNING : SEVERITY_ERROR;
+
+		if (p->severity >= least && is_concerned(concerned, p) &&
+		    !was_as_bad(adviser->unchanged, p))
+			return true;
+	}
+	return false;
+}
+
+static bool is_same_demand(const struct demand *a, const struct demand *b)
+{
+	return a->goal && a->service == b->service && a->target == b->target &&
+	       !strcmp(a->goal->text, b->goal->text);
+}
+
+static struct trial *find_trial(const struct adviser *adviser, const struct advice_draft *draft,
+                                const struct demand *demand)
+{
+	const struct model_change change = change_of_draft(draft);
+
+	VEC_EACH(t, &adviser->trials) {
+		const struct model_change tried = change_of_draft(&(*t)->draft);
+
+		if (!is_same_change(&change, &tried))
+			continue;
+		if (!demand || !(*t)->is_valid || is_same_demand(&(*t)->demand, demand))
+			return *t;
+	}
+	return NULL;
+}
+
+/* A product offers a number of copies, and the service may have more already. */
+static bool has_fewer_copies(const struct model *before, const struct model *after,
+                             const struct advice_draft *draft)
+{
+	VEC_EACH(setting, &draft->settings) {
+		const uint32_t shard = before->services[setting->service].first_shard;
+
+		if (shard_copies(after, shard) < shard_copies(before, shard))
+			return true;
+	}
+	return false;
+}
+
+static struct trial *run_trial(struct adviser *adviser, const struct advice_draft *draft,
+                               const struct demand *demand)
+{
+	CLEANUP(close_subject) struct subject_of_trial s = {0};
+	CLEANUP(free_pointer) bool *concerned = NULL;
+	struct trial *t = arena_alloc(&adviser->arena, sizeof(*t));
+
+	vec_push(&adviser->trials, t);
+	draft_append(&t->draft, draft);
+	if (demand)
+		t->demand = *demand;
+	if (!open_subject(adviser, draft, &s))
+		return t;
+	if (has_fewer_copies(adviser->m, s.changed.model, draft))
+		return t;
+	if (!s.changed.is_shared)
+		concerned = find_concerned_services(s.changed.model, draft);
+	list_problems(adviser, &s, concerned, t);
+	t->is_valid &= !breaks_requirement(adviser, t, concerned);
+	return t;
+}
+
+const struct trial *try_draft(struct adviser *adviser, const struct advice_draft *draft,
+                              const struct demand *demand)
+{
+	const struct model_change change = change_of_draft(draft);
+	const struct trial *t = find_trial(adviser, draft, demand);
+
+	if (!t && work_of_trial(adviser, &change) > adviser->allowance) {
+		adviser->ran_out = true;
+		return NULL;
+	}
+	if (!t)
+		t = run_trial(adviser, draft, demand);
+	return t->is_valid ? t : NULL;
+}
+
+bool adviser_begin(struct adviser *adviser)
+{
+	enum { LEAST_TRIALS = 3 }; /* the unchanged placement, a search, and its result */
+	struct trial *t = arena_alloc(&adviser->arena, sizeof(*t));
+
+	adviser->subject = arena_alloc(&adviser->arena, sizeof(*adviser->subject));
+	adviser->unchanged = t;
+	vec_push(&adviser->trials, t);
+	adviser->ran_out = LEAST_TRIALS * work_of_trial(adviser, &adviser->made) > adviser->allowance;
+	if (adviser->ran_out || !open_subject(adviser, &t->draft, adviser->subject))
+		return false;
+	adviser->m = adviser->subject->changed.model;
+	adviser->analysis = adviser->subject->analysis;
+	list_problems(adviser, adviser->subject, NULL, t);
+	return t->is_valid;
+}
+
+void adviser_end(struct adviser *adviser)
+{
+	VEC_EACH(t, &adviser->trials) {
+		advice_draft_release(&(*t)->draft);
+		vec_free(&(*t)->problems);
+	}
+	vec_free(&adviser->trials);
+	machines_end(&adviser->room.machines);
+	free(adviser->room.uses);
+	rtts_free(adviser->room.rtts);
+	close_subject(adviser->subject);
+	arena_release(&adviser->arena);
+}

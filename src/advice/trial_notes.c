@@ -1,0 +1,114 @@
+/*
+ * trial_notes - turns a trial into a piece of advice: how it is done, what it costs, and what
+ * remains
+ */
+#include "advice/adviser_p.h"
+
+#include "output/words/phrases.h"
+
+static bool changes_system(const struct advice_draft *draft, uint32_t service)
+{
+	VEC_EACH(setting, &draft->settings)
+		if (setting->service == service && !strcmp(setting->key, "system"))
+			return true;
+	return false;
+}
+
+/* Returns NULL if the product doesn't say. */
+static const char *how_to_edit(const struct offers *offers, const struct replica_edit *edit)
+{
+	if (is_move(edit))
+		return offers->how_to_move;
+	if (edit->from != NO_DOMAIN)
+		return NULL;
+	return edit->role == ROLES ? offers->how_to_add : offers->how_to_add_tiebreaker;
+}
+
+static void note_edits(struct adviser *adviser, const struct advice_draft *draft, advice_notes *ret)
+{
+	const struct model *m = adviser->m;
+	uint32_t distant = NO_SERVICE;
+
+	VEC_EACH(edit, &draft->edits) {
+		const uint32_t service = model_service_of(m, edit->shard);
+		const struct service *sv = &m->services[service];
+
+		if (!changes_system(draft, service))
+			add_advice_note(ret, NOTE_HOW, how_to_edit(offers_of(sv), edit));
+		if (service == distant || !sv->sem.min_fragments || !leaves_region(m, edit))
+			continue;
+		distant = service;
+		add_advice_note(ret, NOTE_COST,
+		                TEXT(&adviser->arena, sb_add_phrase, m,
+		                     "{service %u} replicates to another region", service));
+	}
+}
+
+static bool is_part_of_question(const struct open_problem *p, const struct open_problem *asked)
+{
+	if (asked)
+		return p->severity > SEVERITY_NOTE && p->requirement == asked->requirement;
+	return p->severity == SEVERITY_ERROR && p->is_objection;
+}
+
+/* A service that stayed down may now pause too long, which the outage had hidden. */
+static bool is_news(const struct adviser *adviser, const struct open_problem *p)
+{
+	const struct open_problem *old = find_problem(adviser->unchanged, p->key);
+
+	return !old || (p->fault && old->fault && p->fault->ailment != old->fault->ailment);
+}
+
+/* Other problems have their own advice, so they only count if they are new. */
+static void note_problems(const struct adviser *adviser, const struct trial *t,
+                          const struct open_problem *asked, advice_notes *ret)
+{
+	VEC_EACH(p, &t->problems) {
+		if (!is_part_of_question(p, asked) && !is_news(adviser, p))
+			continue;
+		if (p->severity > SEVERITY_NOTE)
+			add_advice_note(ret, NOTE_REMAINS, p->text);
+		else if (p->fault && (p->fault->ailment == AILMENT_OVERLAP || p->fault->limit))
+			add_advice_note(ret, NOTE_COST, p->text);
+	}
+}
+
+struct advice advice_of_trial(struct adviser *adviser, const struct trial *t, enum advice_kind kind,
+                              const struct open_problem *asked)
+{
+	struct arena *arena = adviser->results;
+	const struct advice_draft *draft = &t->draft;
+	bool *is_new = arena_alloc(arena, draft->edits.len + 1);
+	CLEANUP(vec_release) advice_notes notes = {0};
+
+	for (size_t i = 0; i < draft->edits.len; i++)
+		is_new[i] = needs_new_machine(adviser, &draft->edits.at[i]);
+	VEC_EACH(note, &draft->notes)
+		vec_push(&notes, *note);
+	note_edits(adviser, draft, &notes);
+	note_problems(adviser, t, asked, &notes);
+	VEC_EACH(note, &notes)
+		note->text = arena_strdup(arena, note->text);
+	return (struct advice){
+		.model = adviser->origin,
+		.kind = kind,
+		.change = {ARENA_COPY(arena, &draft->edits), draft->edits.len,
+	               ARENA_COPY(arena, &draft->settings), draft->settings.len},
+		.needs_new_machine = is_new,
+		.notes = ARENA_COPY(arena, &notes),
+		.nnotes = notes.len,
+	};
+}
+
+struct advice advice_of_lack(struct adviser *adviser, const struct lacking_domains *lacking)
+{
+	const struct offers *offers = offers_of(&adviser->origin->services[lacking->service]);
+	const struct advice_note how = {NOTE_HOW, offers->how_to_add_tiebreaker};
+	struct advice advice = {adviser->origin, ADVICE_LACKS, .lacking = *lacking};
+
+	if (how.text && lacking->new_replicas && lacking->role == offers->tiebreaker) {
+		advice.notes = arena_copy(adviser->results, &how, sizeof(how));
+		advice.nnotes = 1;
+	}
+	return advice;
+}

@@ -1,0 +1,127 @@
+/*
+ * maintenance - the question of `faultline can` while it is being answered
+ *
+ * maintenance.c takes the step, and harmed_shards.c judges it. If it is refused, first_steps.c and
+ * other_domains.c look for what can be done instead.
+ */
+#ifndef ANALYSIS_CAN_MAINTENANCE_P_H
+#define ANALYSIS_CAN_MAINTENANCE_P_H
+
+#include "analysis/analysis_p.h"
+#include "analysis/can/maintenance.h"
+#include "analysis/can/next_failure.h"
+
+struct maintenance {
+	const struct maintenance_question *q;
+	const struct model *m;
+	struct state *settled;   /* initial state after a step without actions, in which pauses end */
+	uint8_t level;           /* of the first domain: for the next failure, and other choices */
+	struct analysis *before; /* analysis of `settled`, created on demand */
+	/* borrowed, or NULL: that of a state which only differs from `settled` in its leaders */
+	struct analysis *like;
+	bool some_may_stop;
+	bool has_unknown_leaders; /* some doubt is about that */
+	struct state *healthy;   /* the state with everything up, created on demand */
+	struct loads *loads;
+	struct machine_load *before_step, *after_step; /* [domain] */
+	/* [domain] its failure overloads a machine; NULL until somebody asks */
+	bool *overloads;
+	bool has_load_limits;    /* some service has `load` in `survive` */
+	struct doubt_check *doubts; /* NULL if no doubt is open */
+	bool *solved;            /* [harmed] a handover is enough for the shard */
+	size_t nsolved;
+	bool is_undecided;       /* a search for further failures reached its limit */
+	bool refuses_undecided;  /* that rules out the step, whatever other searches find */
+	uint64_t shards_instead; /* number of shards of all domains that were tried instead */
+};
+
+/* ---- next_failure.c ---- */
+
+/* Failures that lose data come first, then those that stop shards, and those that pause them. */
+void keep_worse_failure(const struct state *s, domain_id d, struct next_failure *ret);
+
+/* ---- harmed_shards.c ---- */
+
+/* Prepares to try steps from a state. Uses only `pause`, `headroom` and `only` of the question. */
+void maintenance_begin(struct maintenance *x, const struct maintenance_question *q,
+                       const struct state *start);
+void maintenance_end(struct maintenance *x);
+/* Returns the longest pause of a service's writes that is no harm. */
+duration longest_accepted(const struct maintenance *x, uint32_t service);
+/* Sets `loads`, `before_step` and `has_load_limits`, and allocates `after_step`, once. */
+void prepare_loads(struct maintenance *x);
+/* Returns a machine that the last step of `after` brings above its limit, or NO_DOMAIN. */
+domain_id first_overloaded_machine(struct maintenance *x, const struct step *step,
+                                   const struct state *after);
+/* Returns the level of the further failures during the maintenance of a place. */
+uint8_t further_failure_level(const struct model *m, place_id p);
+/* Adds that level, and for a shared domain also LEVEL_SHARED. */
+void add_further_failure_levels(const struct model *m, place_id p, struct level_set *ret);
+/*
+ * Lists the shards that the last step of `after` harmed, with the worst harm first. If `shard`
+ * isn't NO_SHARD, checks only that shard. `first_only` lists at most one.
+ */
+void list_harmed_shards(struct maintenance *x, const struct step *step, const struct state *after,
+                        uint32_t shard, bool first_only, harmed_list *ret);
+/* Returns the lowest limit of the services on a machine, for all levels that a step names. */
+double limit_of_machine(const struct maintenance *x, domain_id d, const struct step *step);
+/* Returns whether a step brings a machine above its limit. `after` has the loads, [domain]. */
+bool is_machine_overloaded(const struct maintenance *x, const struct step *step,
+                           const struct machine_load *after, domain_id d);
+/* Returns whether a machine would carry too much without a domain, whether killed or drained. */
+bool overloads_machine(struct maintenance *x, domain_id d);
+/* Returns whether the step certainly harms no shard. The state doesn't change. */
+bool harms_nothing(struct maintenance *x, struct state *s, const struct step *step);
+/* Returns whether a step drains the only pod of a shard, and a doubt decides whether it may. */
+bool only_restarts(const struct maintenance *x, const struct step *step, uint32_t shard);
+
+/* ---- first_steps.c ---- */
+
+/* Returns whether a shard needs several votes, and has too few. */
+bool lacks_quorum(const struct state *s, uint32_t shard);
+/*
+ * Finds the shards that the step doesn't harm if another replica leads already. These include
+ * shards that only pause with a dependency. Sets `solved` and `nsolved`.
+ */
+void find_handovers(struct maintenance *x, struct maintenance_answer *ret);
+/* Takes steps in `s` after which the domains of the step are up, and lead none of these shards. */
+void hand_over_leaders(const struct maintenance *x, const harmed_list *harmed, struct state *s);
+/* Returns whether a replica with this role can get the leadership in a handover. */
+static inline bool can_take_over(enum role role)
+{
+	return role_info[role].leads || role == ROLE_STANDBY;
+}
+/* Returns whether the step is allowed once members that are back have all that they lack. */
+bool find_incomplete_services(const struct maintenance *x, struct maintenance_answer *ret);
+void find_first_repair(const struct maintenance *x, struct maintenance_answer *ret);
+void find_catching_up(const struct maintenance *x, struct maintenance_answer *ret);
+
+/* ---- other_domains.c ---- */
+
+/*
+ * Tries the neighbors of the domain first. Then it tries other parents as a whole, or else the
+ * domains in them.
+ */
+void find_other_domains(struct maintenance *x, struct maintenance_answer *ret);
+/* Finds as many domains of the step as can be taken down together, in their order. */
+void find_largest_part(struct maintenance *x, struct maintenance_answer *ret);
+
+/* ---- unknown_leaders.c ---- */
+
+/* No election takes longer. If the leader is unknown, only this file judges shorter pauses. */
+#define ANY_ELECTION ((duration)5 * 60 * 1000000)
+/* Adds the doubts about leaders under which a step does harm. */
+void list_deciding_leaders(const struct maintenance *x, const struct step *step, budget_list *ret);
+
+/* ---- pod_budgets.c ---- */
+
+/* Returns whether find_budgets() would find anything for a step. */
+bool is_held_up(const struct maintenance *x, const struct step *step);
+/* Sets `blocking`, `may_block` and `slowing` of the answer. */
+void find_budgets(const struct maintenance *x, struct maintenance_answer *ret);
+
+/* ---- absent_members.c ---- */
+
+void find_absent_members(const struct maintenance *x, struct absent_members *ret);
+
+#endif

@@ -1,0 +1,68 @@
+/*
+ * unknown_leaders - judges a step the same for all members if any of them may lead
+ *
+ * The election after a drain is routine, so its pause only counts against a limit that somebody has
+ * set. Other harm to a leader makes the answer unknown for each member.
+ */
+#include "analysis/can/maintenance_p.h"
+
+/* Returns an action of the step that stops a member which could lead, or NULL. */
+static const struct action *find_stop_of_member(const struct maintenance *x,
+                                                const struct step *step, uint32_t shard)
+{
+	const struct action *found = NULL;
+
+	for (uint16_t i = 0; i < shard_size(x->m, shard); i++) {
+		const domain_id place = shard_places(x->m, shard)[i];
+
+		if (!role_info[shard_roles(x->m, shard)[i]].leads || state_gone(x->settled, place))
+			continue;
+		ARRAY_EACH(a, step->actions, step->nactions)
+			if (place_covers(x->m, a->place, place) && (!found || a->verb == VERB_KILL))
+				found = a;
+	}
+	return found;
+}
+
+static duration limit_for_leader(const struct maintenance *x, uint32_t service, enum verb verb)
+{
+	const struct service *sv = &x->m->services[service];
+
+	if (x->q->pause != DURATION_NONE)
+		return x->q->pause;
+	return sv->rto.set || verb != VERB_DRAIN ? accepted_pause(sv) : ANY_ELECTION;
+}
+
+/* A failover is the same for each leader, so this stops the one that the state has. */
+static bool harms_leader(const struct maintenance *x, uint32_t shard, enum verb verb)
+{
+	const uint32_t leader = state_outcome(x->settled, shard)->leader;
+
+	if (leader >= shard_size(x->m, shard))
+		return false;
+	const place_id place = shard_places(x->m, shard)[leader];
+	const duration limit = limit_for_leader(x, model_service_of(x->m, shard), verb);
+	struct state *trial = state_clone(x->settled);
+
+	state_step_on(trial, verb, &place, 1);
+	const enum shard_harm harm = shard_harm_between(x->settled, trial, shard, limit);
+
+	state_free(trial);
+	return harm == HARM_PAUSE || harm == HARM_RECENT_WRITES;
+}
+
+void list_deciding_leaders(const struct maintenance *x, const struct step *step, budget_list *ret)
+{
+	if (!x->has_unknown_leaders)
+		return;
+	ARRAY_EACH(d, x->m->doubts, x->m->ndoubts) {
+		if (d->reading != READING_LEADER || d->is_assumed || d->service == NO_SERVICE ||
+		    !x->m->services[d->service].nshards)
+			continue;
+		const uint32_t shard = x->m->services[d->service].first_shard;
+		const struct action *stop = find_stop_of_member(x, step, shard);
+
+		if (stop && harms_leader(x, shard, stop->verb))
+			vec_push(ret, (struct exceeded_budget){.doubt = d});
+	}
+}

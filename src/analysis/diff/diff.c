@@ -1,0 +1,86 @@
+/* diff - runs the comparison of two files step by step, and frees its results */
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/diff/diff_p.h"
+#include "base/mem.h"
+
+static uint32_t *make_unmatched_map(struct arena *a, size_t n)
+{
+	return memset(arena_alloc(a, (n + 1) * sizeof(uint32_t)), 0xff, n * sizeof(uint32_t));
+}
+
+static struct diff *diff_begin(const struct diff_file files[DIFF_SIDES])
+{
+	struct diff *d = xcalloc(1, sizeof(*d));
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		const struct model *m = files[side].model;
+
+		d->files[side] = files[side];
+		d->places[side] = make_unmatched_map(&d->arena, (size_t)m->ndomains + m->nshared);
+		d->services[side] = make_unmatched_map(&d->arena, m->nservices);
+		d->shards[side] = make_unmatched_map(&d->arena, m->nshards);
+	}
+	d->shard_senses = arena_alloc(&d->arena, (size_t)files[DIFF_NEW].model->nshards + 1);
+	d->shared_senses = arena_alloc(&d->arena, (size_t)files[DIFF_NEW].model->nshards + 1);
+	d->copies = arena_alloc(&d->arena, ((size_t)files[DIFF_NEW].model->nshards + 1) *
+	                                       sizeof(*d->copies));
+	diff_pair_levels(d);
+	diff_pair_places(d);
+	diff_pair_shards(d);
+	return d;
+}
+
+struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
+{
+	struct diff *d = diff_begin(files);
+
+	diff_find_moves(d);
+	diff_find_tolerances(d);
+	diff_find_copies(d);
+	diff_find_shared_failures(d);
+	diff_find_failures(d);
+	diff_find_setting_changes(d);
+	diff_find_findings(d);
+	if (d->senses)
+		d->senses |= DIFF_CHANGED;
+	return d;
+}
+
+static int compare_pointers(const void *a, const void *b)
+{
+	const struct diag *const *x = a, *const *y = b;
+
+	return (*x > *y) - (*x < *y);
+}
+
+void diff_new_findings(const struct diff_file files[DIFF_SIDES], diag_pointers *ret)
+{
+	struct diff *d = diff_begin(files);
+
+	diff_find_findings(d);
+	for (size_t i = 0; i < d->new_findings.len; i++)
+		vec_push(ret, d->new_findings.at[i]);
+	vec_sort(ret, compare_pointers);
+	diff_free(d);
+}
+
+void diff_free(struct diff *d)
+{
+	if (!d)
+		return;
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		free_all(d->domains_only[side].at, d->findings[side].at, d->finding_types[side].at);
+	free_all(d->new_findings.at, d->service_renames.at, d->shard_renames.at);
+	table_release(&d->renamed);
+	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->goals.at,
+	         d->parameters.at);
+	arena_release(&d->arena);
+	free(d);
+}
+
+unsigned diff_senses(const struct diff *d)
+{
+	return d->senses;
+}

@@ -1,0 +1,38 @@
+/* diff - the stages of comparing two files, in the order in which diff_new() calls them */
+#ifndef ANALYSIS_DIFF_DIFF_P_H
+#define ANALYSIS_DIFF_DIFF_P_H
+
+#include "analysis/diff/diff_result.h"
+#include "base/table.h"
+
+/* ---- pair_shards.c: services, shards and replicas ---- */
+
+void diff_pair_shards(struct diff *d);
+/* Returns the key of a shard in `renamed`. */
+static inline uint64_t diff_name_key(const char *service, const char *shard)
+{
+	return hash_mix(hash_bytes(service, strlen(service))) + hash_bytes(shard, strlen(shard));
+}
+void diff_find_moves(struct diff *d);
+
+/* ---- requirement_changes.c: requirements, systems and their parameters ---- */
+
+void diff_find_setting_changes(struct diff *d);
+
+/* ---- pair_levels.c and pair_domains.c ---- */
+
+void diff_pair_levels(struct diff *d);
+void diff_pair_places(struct diff *d);
+
+/* ---- tolerance_changes.c ---- */
+
+void diff_find_tolerances(struct diff *d);
+void diff_find_copies(struct diff *d);
+void diff_find_shared_failures(struct diff *d);
+void diff_find_failures(struct diff *d);
+
+/* ---- finding_changes.c ---- */
+
+void diff_find_findings(struct diff *d);
+
+#endif

@@ -1,0 +1,546 @@
+/*
+ * requirement_changes - compares what both files set for services: requirements, systems,
+ * parameters, dependencies
+ */
+#include <string.h>
+
+#include "analysis/diff/diff_p.h"
+#include "base/mem.h"
+#include "model/behavior.h"
+#include "output/words/name_words.h"
+
+static const char *service_name(const struct diff *d, uint32_t new)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	return name_in(m, m->services[new].name);
+}
+
+static const struct service *service_of(const struct diff *d, const uint32_t services[DIFF_SIDES],
+                                        enum diff_side side)
+{
+	return &diff_model(d, side)->services[services[side]];
+}
+
+/* a level of one of the files, or LEVEL_SHARED */
+struct file_level { enum diff_side side; uint8_t level; };
+
+/* Returns the same level in a file, or 0 if it has none. Shared domains are at no level. */
+static uint8_t level_in(const struct diff *d, enum diff_side side, struct file_level l)
+{
+	if (l.level == LEVEL_SHARED)
+		return 0;
+	if (l.side == side)
+		return l.level;
+	return side == DIFF_OLD ? d->old_level[l.level] : d->new_level[l.level];
+}
+
+/* Returns whether each domain of the level `inner` is inside one of `outer`, or is the same. */
+static bool level_covers(const struct diff *d, struct file_level outer, struct file_level inner)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		uint8_t a = level_in(d, side, outer), b = level_in(d, side, inner);
+
+		if (a && b)
+			return a <= b;
+	}
+	return outer.level == LEVEL_SHARED && inner.level == LEVEL_SHARED;
+}
+
+/* ---- survive ---- */
+
+/* Returns how many domains of a level, or of wider ones, fail in a step of one side. */
+static uint64_t count_failures(const struct diff *d, enum diff_side side,
+                               const struct survive_step *step, struct file_level level)
+{
+	uint64_t n = 0;
+
+	for (uint32_t i = 0; i < step->nterms; i++)
+		if (level_covers(d, (struct file_level){side, step->terms[i].level}, level))
+			n += step->terms[i].count;
+	return n;
+}
+
+/*
+ * Returns whether the failures of `more`, of this side, include those of `less`, of the other, as a
+ * zone includes its nodes.
+ */
+static bool requirement_includes(const struct diff *d, enum diff_side side,
+                                 const struct survive_goal *more, const struct survive_goal *less)
+{
+	for (uint32_t i = 0; i < less->nsteps && more->nsteps == less->nsteps; i++)
+		for (uint32_t k = 0; k < less->steps[i].nterms; k++) {
+			const struct file_level level = {!side, less->steps[i].terms[k].level};
+
+			if (count_failures(d, side, &more->steps[i], level) <
+			    count_failures(d, !side, &less->steps[i], level))
+				return false;
+		}
+	return more->nsteps == less->nsteps && more->min_replicas <= less->min_replicas;
+}
+
+static const char *survive_words(struct diff *d, const struct survive_goal *goal)
+{
+	struct strbuf sb = {0};
+	const char *before = " of ";
+
+	sb_add(&sb, goal->text);
+	for (enum target t = 0; t < TARGETS; t++)
+		if (goal->targets[t] && !(goal->targets[TARGET_WRITES] && goal->targets[TARGET_READS] &&
+		                          goal->targets[TARGET_DATA])) {
+			sb_addf(&sb, "%s%s", before, target_names[t]);
+			before = ", ";
+		}
+	if (goal->min_replicas > 1)
+		sb_addf(&sb, " by shards of at least %u replicas", (unsigned)goal->min_replicas);
+	return sb_to_arena(&sb, &d->arena);
+}
+
+/* Adds requirements of one side that no requirement of the other side includes. */
+static void compare_survive(struct diff *d, const uint32_t services[DIFF_SIDES],
+                            enum diff_side side)
+{
+	enum diff_side other = side == DIFF_OLD ? DIFF_NEW : DIFF_OLD;
+	const struct service *here = service_of(d, services, side);
+	const struct service *there = service_of(d, services, other);
+
+	for (uint32_t i = 0; i < here->nsurvive; i++) {
+		struct setting_change c = {
+			.service = service_name(d, services[DIFF_NEW]), .what = "survive",
+			.is_one_of_several = true, .sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
+		};
+		struct survive_goal left = here->survive[i]; /* with the targets that aren't included */
+
+		ARRAY_EACH(more, there->survive, there->nsurvive)
+			if (requirement_includes(d, other, more, &left))
+				for (enum target t = 0; t < TARGETS; t++)
+					left.targets[t] &= !more->targets[t];
+		if (!left.targets[TARGET_WRITES] && !left.targets[TARGET_READS] &&
+		    !left.targets[TARGET_DATA])
+			continue;
+		c.at[side] = survive_words(d, &left);
+		vec_push(&d->goals, c);
+	}
+}
+
+/* ---- spread ---- */
+
+static const struct spread_goal *same_spread(const struct diff *d, enum diff_side side,
+                                             const uint32_t services[DIFF_SIDES],
+                                             const struct spread_goal *goal, enum diff_side of)
+{
+	const struct service *s = service_of(d, services, side);
+	uint8_t level = goal->level;
+
+	if (level != LEVEL_SHARED)
+		level = level_in(d, side, (struct file_level){of, level});
+	ARRAY_EACH(own, s->spread, s->nspread)
+		if (own->kind == goal->kind && own->level == level)
+			return own;
+	return NULL;
+}
+
+static const char *spread_words(struct diff *d, const struct spread_goal *goal)
+{
+	if (!goal)
+		return NULL;
+	if (goal->kind == SPREAD_EVEN)
+		return "even";
+	return arena_printf(&d->arena, "%s %u", goal->kind == SPREAD_AT_MOST ? "at most" : "at least",
+	                    (unsigned)goal->count);
+}
+
+/* Returns whether a service that meets `more`, of this side, also meets `less`, of the other. */
+static bool spread_includes(const struct diff *d, enum diff_side side,
+                            const struct spread_goal *more, const struct spread_goal *less)
+{
+	if (!level_covers(d, (struct file_level){side, more->level},
+	                  (struct file_level){!side, less->level}))
+		return false;
+	if (less->kind == SPREAD_EVEN)
+		return more->kind == SPREAD_AT_MOST && more->count == 1;
+	return more->kind == less->kind &&
+	       (less->kind == SPREAD_AT_MOST ? more->count <= less->count : more->count >= less->count);
+}
+
+/* Adds requirements of one side that no requirement of the other side includes. */
+static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], enum diff_side side)
+{
+	enum diff_side other = side == DIFF_OLD ? DIFF_NEW : DIFF_OLD;
+	const struct service *here = service_of(d, services, side);
+	const struct service *there = service_of(d, services, other);
+
+	ARRAY_EACH(goal, here->spread, here->nspread) {
+		const struct spread_goal *match = same_spread(d, other, services, goal, side);
+		struct setting_change c = {
+			.service = service_name(d, services[DIFF_NEW]),
+			.sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
+		};
+		bool included = match && match->count == goal->count;
+
+		ARRAY_EACH(more, there->spread, there->nspread)
+			included |= spread_includes(d, other, more, goal);
+		if (included)
+			continue;
+		c.what = arena_printf(&d->arena, "spread over %s",
+		                      level_label(diff_model(d, side), goal->level));
+		c.at[side] = spread_words(d, goal);
+		c.at[other] = spread_words(d, match);
+		vec_push(&d->goals, c);
+	}
+}
+
+/* ---- load ---- */
+
+/* Adds limits of one side that the other side lacks, unless both are those of `survive`. */
+static void compare_load(struct diff *d, const uint32_t services[DIFF_SIDES], enum diff_side side)
+{
+	enum diff_side other = side == DIFF_OLD ? DIFF_NEW : DIFF_OLD;
+	const struct service *here = service_of(d, services, side);
+	const struct service *there = service_of(d, services, other);
+
+	if (!diff_model(d, side)->knows_load ||
+	    (!here->load_goals_pos.line && !there->load_goals_pos.line))
+		return;
+	ARRAY_EACH(goal, here->load_goals, here->nload_goals) {
+		const char *level = level_label(diff_model(d, side), goal->level);
+		struct setting_change c = {
+			.service = service_name(d, services[DIFF_NEW]), .what = "survive",
+			.is_one_of_several = true, .sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
+		};
+		bool included = false;
+
+		ARRAY_EACH(more, there->load_goals, there->nload_goals)
+			included |= diff_model(d, other)->knows_load && more->most <= goal->most &&
+			            level_covers(d, (struct file_level){other, more->level},
+			                         (struct file_level){side, goal->level});
+		if (included)
+			continue;
+		c.at[side] = arena_printf(&d->arena, "%s with a load of at most %g%%", level,
+		                          100 * goal->most);
+		vec_push(&d->goals, c);
+	}
+}
+
+/* ---- custom rules ---- */
+
+/* Returns the rule with the same name, or else with the same query, or NULL. */
+static const struct custom_rule *same_rule(const struct model *m, const struct custom_rule *rule)
+{
+	const struct custom_rule *renamed = NULL;
+
+	ARRAY_EACH(r, m->rules, m->nrules) {
+		if (!strcmp(r->name, rule->name))
+			return r;
+		renamed = strcmp(r->sql, rule->sql) ? renamed : r;
+	}
+	return renamed;
+}
+
+/* Adds the change of a rule. One of both can be NULL. A rule for notes requires nothing. */
+static void add_rule_change(struct diff *d, const char *name, const struct custom_rule *old,
+                            const struct custom_rule *new)
+{
+	struct setting_change c = {
+		.service = "", .what = arena_printf(&d->arena, "rule %s", name),
+		.at = {old ? severity_name(old->severity) : NULL,
+		       new ? severity_name(new->severity) : NULL},
+		.sense = sense_of_more(old ? old->severity : SEVERITY_NOTE,
+		                       new ? new->severity : SEVERITY_NOTE, DIFF_BETTER),
+	};
+
+	if (c.sense)
+		vec_push(&d->goals, c);
+	if (old && new && strcmp(old->sql, new->sql) != 0)
+		vec_push(&d->parameters, (struct setting_change){
+			.service = "", .what = c.what, .at = {NULL, "query changed"},
+		});
+}
+
+static void compare_rules(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	ARRAY_EACH(rule, old->rules, old->nrules)
+		add_rule_change(d, rule->name, rule, same_rule(new, rule));
+	ARRAY_EACH(rule, new->rules, new->nrules)
+		if (!same_rule(old, rule))
+			add_rule_change(d, rule->name, NULL, rule);
+}
+
+/* ---- rpo and rto ---- */
+
+static const char *time_words(struct diff *d, duration time)
+{
+	char text[32];
+
+	return time == DURATION_NONE ? "unknown" : arena_strdup(&d->arena, duration_text(time, text));
+}
+
+static void compare_times(struct diff *d, uint32_t service, const char *what,
+                          const struct time_goal *old, const struct time_goal *new)
+{
+	duration before = old->set ? old->limit : INT64_MAX, now = new->set ? new->limit : INT64_MAX;
+	struct setting_change c = {.service = service_name(d, service), .what = what};
+
+	if (before == now)
+		return;
+	c.at[DIFF_OLD] = old->set ? time_words(d, before) : NULL;
+	c.at[DIFF_NEW] = new->set ? time_words(d, now) : NULL;
+	c.sense = sense_of_more(before, now, DIFF_WORSE);
+	vec_push(&d->goals, c);
+}
+
+static const char *accepted_loss_words(struct diff *d, duration may_lose)
+{
+	if (may_lose == DURATION_NONE)
+		return "all";
+	return may_lose ? time_words(d, may_lose) : NULL;
+}
+
+static void compare_accepted_losses(struct diff *d, uint32_t service, duration before, duration now)
+{
+	struct setting_change c = {.service = service_name(d, service), .what = "may_lose"};
+
+	if (before == now)
+		return;
+	c.at[DIFF_OLD] = accepted_loss_words(d, before);
+	c.at[DIFF_NEW] = accepted_loss_words(d, now);
+	c.sense = duration_max(before, now) == now ? DIFF_WORSE : DIFF_BETTER;
+	vec_push(&d->goals, c);
+}
+
+/* ---- in-sync replicas ---- */
+
+/* Returns how many replicas surely have each acknowledged write, or 0 if that isn't a number. */
+static uint32_t least_in_sync(const struct semantics *s)
+{
+	const struct expr *write = &s->quorums.write;
+	bool is_number = s->quorums.ack_rule == ACK_INSYNC && write->nterms == 1 &&
+	                 write->terms->count == COUNT_NUMBER && write->terms->scope == SCOPE_WHOLE;
+
+	return is_number ? write->terms->number : 0;
+}
+
+static void compare_in_sync(struct diff *d, uint32_t service, const struct semantics *old,
+                            const struct semantics *new)
+{
+	uint32_t before = least_in_sync(old), now = least_in_sync(new);
+	struct setting_change c = {
+		.service = service_name(d, service), .what = "in-sync replicas for a write",
+		.at = {old->quorums.write.text, new->quorums.write.text},
+		.sense = sense_of_more(before, now, DIFF_BETTER),
+	};
+
+	if (before && now && before != now)
+		vec_push(&d->goals, c);
+}
+
+/* ---- systems and their parameters ---- */
+
+static const char *ack_words(const struct quorums *q)
+{
+	return q->ack_rule == ACK_INSYNC ? "insync" : q->ack_rule == ACK_LEADER ? "leader" :
+	                                                                           q->ack.text;
+}
+
+static const char *fallback_words(struct diff *d, const struct semantics *s)
+{
+	const struct quorums *q = &s->fallback;
+
+	return !s->has_fallback ? "none" :
+	       arena_printf(&d->arena, "write %s, read %s, ack %s after %s%s", q->write.text,
+	                    q->read.text, ack_words(q), time_words(d, s->fallback_after),
+	                    s->fallback_ends ? ", ends with a restart" : "");
+}
+
+static const char *factor_words(struct diff *d, const struct semantics *s)
+{
+	return s->copies.n ? arena_printf(&d->arena, "%u", (unsigned)s->copies.n) : "replicas";
+}
+
+/* Returns a fixed text for a value that only follows from another key, or NULL. */
+static const char *implied_words(const struct semantics *s, const struct behavior_key *key)
+{
+	const void *member = behavior_member(s, key);
+
+	if (member == &s->disk && s->disk == (s->has_leader ? DISK_LEADER : DISK_QUORUM))
+		return "not set";
+	if (member == &s->detect_member && s->detect_member == s->detect)
+		return "not set";
+	return member == &s->discards_side && s->has_leader ? key->preset : NULL;
+}
+
+static const char *scalar_words(struct diff *d, const struct behavior_key *key, int64_t value)
+{
+	const struct behavior_choice *choice = behavior_choice_of(key, value);
+
+	if (choice)
+		return choice->word;
+	if (key->type == BEHAVIOR_DURATION)
+		return time_words(d, value);
+	if (key->type == BEHAVIOR_NUMBER && value >= key->least)
+		return arena_printf(&d->arena, "%u", (unsigned)value);
+	return "not set";
+}
+
+/* Returns the value as a file has it, or "" for keys that aren't compared. */
+static const char *behavior_words(struct diff *d, const struct semantics *s,
+                                  const struct behavior_key *key)
+{
+	const char *implied = implied_words(s, key);
+
+	switch (key->type) {
+	case BEHAVIOR_QUORUM:
+		return ((const struct expr *)behavior_member(s, key))->text;
+	case BEHAVIOR_ACK:
+		return ack_words(behavior_member(s, key));
+	case BEHAVIOR_WORD:
+	case BEHAVIOR_NUMBER:
+	case BEHAVIOR_DURATION:
+		return implied ? implied : scalar_words(d, key, behavior_value(s, key));
+	default:
+		return "";
+	}
+}
+
+/* `service` is "" for the whole file. */
+static void add_parameter(struct diff *d, const char *service, const char *what, const char *old,
+                          const char *new)
+{
+	vec_push(&d->parameters, (struct setting_change){
+		.service = service, .what = what, .at = {old, new},
+	});
+}
+
+static void add_value(struct diff *d, uint32_t service, const char *what, const char *old,
+                      const char *new)
+{
+	if (strcmp(old, new) != 0)
+		add_parameter(d, service_name(d, service), what, old, new);
+}
+
+static const char *need_words(struct diff *d, enum diff_side side, uint32_t service)
+{
+	const struct model *m = diff_model(d, side);
+	const struct service *s = &m->services[service];
+	struct strbuf sb = {0};
+
+	for (uint32_t i = 0; i < count_listed_needs(s); i++) {
+		const struct need *need = listed_need(s, i);
+
+		sb_addf(&sb, "%s%s (%s%s%s%s)", i ? ", " : "",
+		        name_in(m, m->services[need->service].name), need_mode_names[need->mode],
+		        need->all ? ", all" : "", need->level ? ", in each " : "",
+		        need->level ? level_label(m, need->level) : "");
+	}
+	return sb.len ? sb_to_arena(&sb, &d->arena) : "none";
+}
+
+/* Compares the parameters of a service, or reports only that it has another system. */
+static void compare_systems(struct diff *d, const uint32_t services[DIFF_SIDES])
+{
+	const struct semantics *old = &diff_model(d, DIFF_OLD)->services[services[DIFF_OLD]].sem,
+	                       *new = &diff_model(d, DIFF_NEW)->services[services[DIFF_NEW]].sem;
+
+	add_value(d, services[DIFF_NEW], "needs", need_words(d, DIFF_OLD, services[DIFF_OLD]),
+	          need_words(d, DIFF_NEW, services[DIFF_NEW]));
+	add_value(d, services[DIFF_NEW], "system", old->system, new->system);
+	if (strcmp(old->system, new->system) != 0)
+		return;
+	add_value(d, services[DIFF_NEW], "replication_factor", factor_words(d, old),
+	          factor_words(d, new));
+	ARRAY_EACH(key, behavior_keys, nbehavior_keys) {
+		add_value(d, services[DIFF_NEW], key->name, behavior_words(d, old, key),
+		          behavior_words(d, new, key));
+		if (key->type == BEHAVIOR_ACK) /* the last of the quorums */
+			add_value(d, services[DIFF_NEW], "fallback", fallback_words(d, old),
+			          fallback_words(d, new));
+	}
+}
+
+/* ---- levels and shared domains ---- */
+
+static void compare_levels(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	for (uint8_t i = 1; i <= new->nlevels; i++)
+		if (d->old_level[i] && strcmp(level_label(old, d->old_level[i]), level_label(new, i)) != 0)
+			add_parameter(d, "", "name of a level", level_label(old, d->old_level[i]),
+			              level_label(new, i));
+}
+
+static uint64_t hash_members(const struct diff *d, enum diff_side side, const struct shared *s)
+{
+	uint64_t sum = s->apart;
+
+	for (uint32_t i = 0; i < s->nmembers; i++) {
+		uint32_t new = side == DIFF_NEW ? s->members[i] : d->places[DIFF_OLD][s->members[i]];
+
+		sum += hash_mix((uint64_t)new + 1);
+	}
+	return sum;
+}
+
+static const char *member_words(struct diff *d, enum diff_side side, const struct shared *s)
+{
+	struct strbuf sb = {0};
+
+	sb_add_places(&sb, diff_model(d, side), s->members, s->nmembers);
+	if (s->apart)
+		sb_add(&sb, ", partitioned by its failure");
+	return s->nmembers ? sb_to_arena(&sb, &d->arena) : "none";
+}
+
+static void compare_shared(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	ARRAY_EACH(now, new->shared, new->nshared) {
+		uint32_t match = d->places[DIFF_NEW][new->ndomains + (uint32_t)(now - new->shared)];
+		const struct shared *before =
+			match == NO_MATCH ? NULL : &old->shared[match - old->ndomains];
+
+		if (!before || hash_members(d, DIFF_OLD, before) != hash_members(d, DIFF_NEW, now))
+			add_parameter(d, "", arena_printf(&d->arena, "shared domain %s",
+			                                 name_in(new, now->name)),
+			              before ? member_words(d, DIFF_OLD, before) : NULL,
+			              member_words(d, DIFF_NEW, now));
+	}
+	for (uint32_t i = 0; i < old->nshared; i++)
+		if (d->places[DIFF_OLD][old->ndomains + i] == NO_MATCH)
+			add_parameter(d, "", arena_printf(&d->arena, "shared domain %s",
+			                                  name_in(old, old->shared[i].name)),
+			              member_words(d, DIFF_OLD, &old->shared[i]), NULL);
+}
+
+void diff_find_setting_changes(struct diff *d)
+{
+	for (uint32_t s = 0; s < diff_model(d, DIFF_NEW)->nservices; s++) {
+		uint32_t services[DIFF_SIDES] = {d->services[DIFF_NEW][s], s};
+
+		if (services[DIFF_OLD] == NO_MATCH)
+			continue;
+		const struct service *old = &diff_model(d, DIFF_OLD)->services[services[DIFF_OLD]],
+		                     *new = &diff_model(d, DIFF_NEW)->services[s];
+
+		for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+			compare_survive(d, services, side);
+			compare_spread(d, services, side);
+			compare_load(d, services, side);
+		}
+		compare_times(d, s, "rpo", &old->rpo, &new->rpo);
+		compare_times(d, s, "rto", &old->rto, &new->rto);
+		compare_accepted_losses(d, s, old->may_lose, new->may_lose);
+		compare_in_sync(d, s, &old->sem, &new->sem);
+		compare_systems(d, services);
+	}
+	compare_levels(d);
+	compare_shared(d);
+	compare_rules(d);
+	for (size_t i = 0; i < d->goals.len; i++)
+		d->senses |= d->goals.at[i].sense;
+	if (d->parameters.len)
+		d->senses |= DIFF_CHANGED;
+}

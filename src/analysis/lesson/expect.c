@@ -1,0 +1,261 @@
+/*
+ * expect - answers the questions of a lesson from the outcomes that `whatif` reports.
+ *
+ * Expensive results are computed once for each transition. A million shards have only a few.
+ */
+#include "analysis/lesson/expect.h"
+
+#include "analysis/latency/client_latency.h"
+#include "analysis/traffic/traffic.h"
+#include "base/table.h"
+#include "engine/evaluate.h"
+
+#define MS INT64_C(1000)
+#define MINUTE (60 * 1000 * MS)
+#define HOUR (60 * MINUTE)
+
+const duration *time_limits(enum question_topic topic)
+{
+	static const duration rpo[] = {1, MINUTE, HOUR, 0}, rto[] = {1, MINUTE, 5 * MINUTE, HOUR, 0},
+						  latency[] = {MS, 10 * MS, 50 * MS, 0},
+						  user_wait[] = {50 * MS, 150 * MS, 250 * MS, 0};
+
+	switch (topic) {
+	case TOPIC_RPO: return rpo;
+	case TOPIC_RTO: return rto;
+	case TOPIC_LATENCY: return latency;
+	case TOPIC_WRITE_TIME:
+	case TOPIC_READ_TIME:
+		return user_wait;
+	default: return NULL;
+	}
+}
+
+static const struct service *service_of(const struct state *s, uint32_t service)
+{
+	return &engine_model(state_engine(s))->services[service];
+}
+
+/* ---- the worst of all shards ---- */
+
+/* Rates a shard, higher for worse. The result must depend only on its service and transition. */
+typedef uint32_t (*shard_rating)(const struct state *s, uint32_t shard);
+
+static uint32_t rate_shards(const struct state *s, uint32_t service, shard_rating rate)
+{
+	const struct service *sv = service_of(s, service);
+	CLEANUP(table_release) struct table index = {0};
+	uint32_t nrated = 0, worst = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		if (table_find_or_add(&index, state_transition(s, shard), nrated) != nrated)
+			continue;
+		const uint32_t rating = rate(s, shard);
+
+		nrated++;
+		worst = rating > worst ? rating : worst;
+	}
+	return worst;
+}
+
+/* ---- answers ---- */
+
+static const struct scale_row loss_rows[] = {
+	{TROUBLE_DATA_LOST, LOSS_CERTAIN},
+	{TROUBLE_WRITES_LOST, LOSS_CERTAIN},
+	{TROUBLE_DATA_OFFLINE, LOSS_POSSIBLE},
+	{TROUBLE_WRITES_AT_RISK, LOSS_POSSIBLE},
+};
+const struct scale loss_scale = {loss_rows, COUNT_OF(loss_rows), ALL_TROUBLES & ~LOSS_TROUBLES};
+
+static uint32_t rate_spare(const struct state *s, uint32_t shard)
+{
+	return has_spare(state_outcome(s, shard)) ? CHOICE_YES : CHOICE_NO;
+}
+
+static uint32_t rate_writers(const struct state *s, uint32_t shard)
+{
+	const struct outcome *o = state_outcome(s, shard);
+
+	if (o->split)
+		return WRITERS_SEVERAL;
+	return o->writes == ANSWER_NO ? WRITERS_NONE : WRITERS_ONE;
+}
+
+static unsigned choose_running(const struct summary *sum)
+{
+	if (!(sum->troubles & (STOP_TROUBLES | TROUBLE_SOME_CLIENTS)))
+		return RUNS_FULLY;
+	if (sum->writes[ANSWER_NO] == sum->shards && sum->reads[ANSWER_NO] == sum->shards)
+		return RUNS_NOT;
+	return RUNS_PARTLY;
+}
+
+/* In a split brain, each side misses the writes of the others. */
+static unsigned choose_for_clients_of(const struct state *s, uint32_t shard,
+                                      struct slide_question q)
+{
+	struct client_answers got = state_client_answers(s, shard, q.clients);
+
+	if (q.topic == TOPIC_WRITES)
+		return got.writes == ANSWER_NO ? CHOICE_NO : CHOICE_YES;
+	if (got.reads == ANSWER_NO)
+		return READS_FAIL;
+	return got.reads == ANSWER_STALE || state_outcome(s, shard)->split ? READS_STALE
+	                                                                   : READS_CURRENT;
+}
+
+static unsigned choose_for_clients(const struct state *s, uint32_t service, struct slide_question q)
+{
+	const struct service *sv = service_of(s, service);
+	unsigned worst = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		unsigned choice = choose_for_clients_of(s, shard, q);
+
+		worst = choice > worst ? choice : worst;
+	}
+	return worst;
+}
+
+static duration find_write_latency(const struct state *s, uint32_t service)
+{
+	const struct service *sv = service_of(s, service);
+	struct engine *e = state_engine(s);
+	struct rtts *rtts = rtts_new(engine_model(e), s);
+	duration worst = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct shard_latency latency;
+
+		compute_latency(e, rtts, shard, state_transition(s, shard), &latency);
+		worst = duration_max(worst, latency.of[REQUEST_WRITE].time);
+	}
+	rtts_free(rtts);
+	return worst;
+}
+
+/* A time of DURATION_NONE is longer than all limits if it is unbounded, and else unknown. */
+static struct expected expect_time(enum question_topic topic, duration time, bool is_unbounded)
+{
+	const duration *limits = time_limits(topic);
+	struct expected is = {.time = time};
+
+	while (limits[is.choice] && (time == DURATION_NONE || time >= limits[is.choice]))
+		is.choice++;
+	if (time == DURATION_NONE && !is_unbounded)
+		is.choice = NO_CHOICE;
+	return is;
+}
+
+/* What a split brain discards grows for as long as the partition lasts. */
+static bool has_unbounded_loss(const struct summary *sum)
+{
+	return sum->data[DATA_LOST] || sum->status[STATUS_SPLIT];
+}
+
+static struct expected expect_choice(unsigned choice)
+{
+	return (struct expected){.choice = (uint8_t)choice, .time = DURATION_NONE};
+}
+
+static duration length_of_parts(const struct state *s, uint32_t shard, enum rto_part first,
+                                enum rto_part last)
+{
+	const struct semantics *sem = shard_semantics(engine_model(state_engine(s)), shard);
+	duration sum = 0;
+
+	for (enum rto_part part = first; part <= last; part++)
+		if (state_outcome(s, shard)->rto_parts >> part & 1)
+			sum += rto_part_length(sem, part);
+	return sum;
+}
+
+static struct expected expect_outage(const struct state *s, uint32_t service,
+                                     const struct summary *sum)
+{
+	const struct service *sv = service_of(s, service);
+	struct expected is = expect_time(TOPIC_RTO, sum->rto, sum->writes[ANSWER_NO] > 0);
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		if (is.time == DURATION_NONE || state_outcome(s, shard)->rto != is.time)
+			continue;
+		is.detecting = length_of_parts(s, shard, RTO_DETECT, RTO_DETECT_SLOW);
+		is.rerouting = length_of_parts(s, shard, RTO_REROUTE, RTO_REROUTE);
+		break;
+	}
+	return is;
+}
+
+static struct expected expect_user_wait(const struct state *s, uint32_t service,
+                                        struct slide_question q)
+{
+	const struct service *sv = service_of(s, service);
+	const enum request_kind kind = q.topic == TOPIC_WRITE_TIME ? REQUEST_WRITE : REQUEST_READ;
+	struct rtts *rtts = rtts_new(engine_model(state_engine(s)), s);
+	duration worst = 0;
+	bool fails = false;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct client_answers got = state_client_answers(s, shard, q.clients);
+
+		fails |= (kind == REQUEST_WRITE ? got.writes : got.reads) == ANSWER_NO;
+		worst = duration_max(worst, client_latency(s, rtts, shard, q.clients, kind));
+	}
+	rtts_free(rtts);
+	return expect_time(q.topic, fails ? DURATION_NONE : worst, fails);
+}
+
+static struct expected expect_cost(const struct state *s, uint32_t service)
+{
+	static const double limits[] = {100, 1000, 10000};
+	struct analysis *a = analysis_after(s);
+	struct expected is = expect_choice(0);
+	struct traffic t;
+
+	analysis_traffic(a, 0, false, &t);
+	is.price = t.services[service].price_month;
+	ARRAY_EACH(limit, limits, COUNT_OF(limits))
+		if (is.price >= *limit)
+			is.choice++;
+	if (!t.priced || !t.services[service].is_set)
+		is.choice = NO_CHOICE;
+	traffic_release(&t);
+	analysis_free(a);
+	return is;
+}
+
+struct expected expect_answer(const struct state *s, uint32_t service,
+                              struct slide_question question)
+{
+	struct summary sum;
+
+	state_service_summary(s, service, &sum);
+	switch (question.topic) {
+	case TOPIC_RUNS: return expect_choice(choose_running(&sum));
+	case TOPIC_DATA: return expect_choice(scale_label(&loss_scale, sum.troubles));
+	case TOPIC_SPARE: return expect_choice(rate_shards(s, service, rate_spare));
+	case TOPIC_SIDES: return expect_choice(rate_shards(s, service, rate_writers));
+	case TOPIC_RPO: return expect_time(TOPIC_RPO, sum.rpo, has_unbounded_loss(&sum));
+	case TOPIC_RTO:
+		return expect_outage(s, service, &sum);
+	case TOPIC_COST:
+		return expect_cost(s, service);
+	case TOPIC_WRITE_TIME:
+	case TOPIC_READ_TIME:
+		return expect_user_wait(s, service, question);
+	case TOPIC_LATENCY: return expect_time(TOPIC_LATENCY, find_write_latency(s, service), false);
+	default: return expect_choice(choose_for_clients(s, service, question));
+	}
+}
+
+enum judgment judge_guess(enum question_topic topic, struct expected is, unsigned guess)
+{
+	if (guess == NO_CHOICE)
+		return GUESS_NONE;
+	if (guess == is.choice)
+		return GUESS_RIGHT;
+	if (is.choice == NO_CHOICE || (topic == TOPIC_DATA && is.choice == LOSS_POSSIBLE))
+		return GUESS_OPEN;
+	return GUESS_WRONG;
+}

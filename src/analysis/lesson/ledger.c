@@ -1,0 +1,361 @@
+/* ledger - follows the writes of a lesson through the decisions of the engine. */
+#include "analysis/lesson/ledger.h"
+
+#include <string.h>
+
+#include "engine/evaluate.h"
+#include "model/service.h"
+
+static replica_set only_replica(uint32_t i)
+{
+	return i < LEDGER_REPLICAS ? (replica_set)1 << i : 0;
+}
+
+replica_set ledger_replica_at(const struct shard_ledger *sl, domain_id place)
+{
+	for (uint32_t i = 0; i < sl->nreplicas; i++)
+		if (sl->places[i] == place)
+			return only_replica(i);
+	return 0;
+}
+
+const struct ledger_write *ledger_last_write(const struct shard_ledger *sl, replica_set replicas)
+{
+	for (size_t i = sl->writes.len; i-- > 0;)
+		if (sl->writes.at[i].holders & replicas)
+			return &sl->writes.at[i];
+	return NULL;
+}
+
+const struct shard_ledger *ledger_of_shard(const struct ledger *l, uint32_t shard)
+{
+	VEC_EACH(sl, &l->shards)
+		if (sl->shard == shard)
+			return sl;
+	return NULL;
+}
+
+static bool is_alive(const struct ledger_write *w)
+{
+	return w->fate == WRITE_CONFIRMED || w->fate == WRITE_OFFLINE;
+}
+
+/* ---- what the engine says about the replicas ---- */
+
+static void read_replica(struct shard_ledger *sl, const struct state *s,
+                         const struct shard_why *why, uint32_t i)
+{
+	const struct replica_why *r = &why->replicas[i];
+	const uint8_t gone = state_gone(s, r->place);
+	const uint32_t side = why->outcome.split ? MAX(r->side, r->follows_side) : r->live;
+
+	sl->places[i] = r->place;
+	if (r->configured_role == ROLE_BACKUP)
+		sl->backups |= only_replica(i);
+	else if (r->configured_role != ROLE_ARBITER)
+		sl->loggers |= only_replica(i);
+	if (r->empty)
+		sl->empty |= only_replica(i);
+	if (gone & GONE_LOST)
+		sl->failed |= only_replica(i);
+	else if (side)
+		sl->sides[side - 1].members |= only_replica(i);
+	else if (!r->cut_off && !r->empty)
+		sl->stopped |= only_replica(i);
+}
+
+static void read_replicas(struct shard_ledger *sl, const struct state *s,
+                          const struct shard_why *why)
+{
+	const struct outcome *o = &why->outcome;
+	const bool has_leader = shard_semantics(why->model, why->shard)->has_leader;
+
+	*sl = (struct shard_ledger){.shard = why->shard,
+	                            .writes = sl->writes,
+	                            .nreplicas = why->nreplicas,
+	                            .nsides = o->split ? o->sides : 1,
+	                            .accepts_writes = is_yes_or_partial(o->writes)};
+	for (uint32_t i = 0; i < why->nreplicas; i++)
+		read_replica(sl, s, why, i);
+	for (uint32_t i = 0; i < sl->nsides; i++) {
+		const uint16_t leader = o->split ? why->speakers[i] : o->leader;
+
+		sl->sides[i].leader = has_leader && sl->accepts_writes ? leader : NO_PEER;
+	}
+}
+
+/* Returns the same machines, after a step that may have changed the members. */
+static replica_set carry_over(replica_set set, const struct shard_ledger *was,
+                              const struct shard_ledger *sl)
+{
+	replica_set now = 0;
+
+	for (uint32_t i = 0; i < was->nreplicas; i++)
+		if (set & only_replica(i))
+			now |= ledger_replica_at(sl, was->places[i]);
+	return now;
+}
+
+/* ---- copying and losing writes ---- */
+
+static void copy_writes(struct shard_ledger *sl, replica_set from, replica_set to)
+{
+	VEC_EACH(w, &sl->writes)
+		if (is_alive(w) && (w->holders & from))
+			w->holders |= to & sl->loggers;
+}
+
+static void lose_all_but(struct shard_ledger *sl, replica_set keepers)
+{
+	VEC_EACH(w, &sl->writes)
+		if (is_alive(w) && !(w->holders & keepers))
+			w->fate = WRITE_LOST;
+}
+
+static void update_fates(struct shard_ledger *sl)
+{
+	lose_all_but(sl, sl->loggers | sl->backups);
+	VEC_EACH(w, &sl->writes) {
+		if (!is_alive(w))
+			continue;
+		w->fate = w->holders & ~sl->failed ? WRITE_CONFIRMED : WRITE_OFFLINE;
+		w->only_on = NO_DOMAIN;
+		for (uint32_t i = 0; i < sl->nreplicas; i++)
+			if (w->holders == only_replica(i))
+				w->only_on = sl->places[i];
+	}
+}
+
+/* Without a leader, every member passes its writes on. */
+static replica_set sources_of(const struct ledger_side *side)
+{
+	return side->leader == NO_PEER ? side->members : only_replica(side->leader);
+}
+
+static void catch_up(struct shard_ledger *sl)
+{
+	ARRAY_EACH(side, sl->sides, sl->nsides) {
+		copy_writes(sl, sources_of(side) & sl->loggers, side->members);
+		VEC_EACH(w, &sl->writes)
+			if (w->fate == WRITE_LOST)
+				w->holders &= ~side->members;
+	}
+	update_fates(sl);
+}
+
+/* ---- a step ---- */
+
+/* Members that were empty have been filled before the step, and new ones are filled in it. */
+static void carry_writes(struct shard_ledger *sl, const struct shard_ledger *was)
+{
+	const replica_set known = carry_over(~was->empty, was, sl);
+
+	VEC_EACH(w, &sl->writes) {
+		const bool is_copied = is_alive(w) && (w->holders & sources_of(was->sides) & was->loggers);
+
+		w->holders = carry_over(w->holders, was, sl);
+		if (is_copied)
+			w->holders |= (sl->loggers | sl->backups) & ~known;
+		w->holders &= ~sl->empty;
+	}
+}
+
+/* A replica that shuts down cleanly sends its last writes to its side. */
+static void hand_over(struct shard_ledger *sl, const struct shard_ledger *was)
+{
+	ARRAY_EACH(side, was->sides, was->nsides) {
+		const replica_set members = carry_over(side->members | was->empty, was, sl);
+
+		copy_writes(sl, members & sl->stopped & sl->loggers, members & ~sl->failed & ~sl->empty);
+	}
+}
+
+/* An election finds the newest writes of the voters. A standby continues from its own data. */
+static void inform_leaders(struct shard_ledger *sl, const struct shard_why *why)
+{
+	if (why->step_data != DATA_SAFE &&
+	    !semantics_elect_leader(shard_semantics(why->model, why->shard)))
+		return;
+	ARRAY_EACH(side, sl->sides, sl->nsides)
+		copy_writes(sl, side->members & sl->loggers, only_replica(side->leader));
+}
+
+static void follow_step(struct shard_ledger *sl, const struct state *s)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, sl->shard);
+	const struct shard_ledger was = *sl;
+	const struct ledger_side *side = sl->sides;
+
+	read_replicas(sl, s, &why);
+	carry_writes(sl, &was);
+	const replica_set old_side = carry_over(was.sides->members, &was, sl);
+
+	if (why.outcome.restored || why.outcome.overwritten)
+		lose_all_but(sl, sl->backups);
+	if (why.outcome.restored)
+		copy_writes(sl, sl->backups, side->members);
+	if (why.sides_met && !why.outcome.split)
+		lose_all_but(sl, side->leader == NO_PEER ? old_side : sources_of(side));
+	if (why.step_data == DATA_SAFE)
+		hand_over(sl, &was);
+	inform_leaders(sl, &why);
+	if (sl->nsides == 1 && side->leader != NO_PEER)
+		lose_all_but(sl, sources_of(side));
+	update_fates(sl);
+}
+
+static bool can_follow(const struct model *m, uint32_t shard)
+{
+	const uint32_t n = shard_size(m, shard);
+	const struct semantics *sem = shard_semantics(m, shard);
+
+	if (n > LEDGER_REPLICAS || shard_copies(m, shard) < n || sem->min_fragments != 1 ||
+	    sem->data_in != DATA_IN_MEMBERS)
+		return false;
+	for (uint32_t i = 0; i < n; i++)
+		for (uint32_t k = 0; k < i; k++)
+			if (shard_places(m, shard)[i] == shard_places(m, shard)[k])
+				return false;
+	return true;
+}
+
+static bool changes_own_members(const struct state *s, const struct shard_ledger *sl)
+{
+	const struct model *m = engine_model(state_engine(s));
+	const uint32_t n = shard_size(m, sl->shard);
+
+	return n != sl->nreplicas ||
+	       memcmp(shard_places(m, sl->shard), sl->places, n * sizeof(domain_id)) != 0;
+}
+
+/*
+ * The engine lets a shard settle between two steps, so only a new write can be on its way. A change
+ * of members waits for that one, too.
+ */
+static void take_step(struct ledger *l, const struct step *step)
+{
+	state_step(l->state, step, NULL);
+	VEC_EACH(sl, &l->shards) {
+		if (!l->has_new_write || changes_own_members(l->state, sl))
+			catch_up(sl);
+		if (can_follow(engine_model(state_engine(l->state)), sl->shard))
+			follow_step(sl, l->state);
+		else
+			vec_free(&sl->writes);
+	}
+	VEC_KEEP(sl, &l->shards, sl->writes.len > 0);
+	l->has_new_write = false;
+}
+
+/* ---- a write ---- */
+
+static bool can_acknowledge(const struct answering *a, replica_set set)
+{
+	uint16_t order[LEDGER_REPLICAS];
+	uint32_t n = 0;
+
+	for (uint16_t i = 0; i < a->n; i++)
+		if (set & only_replica(i))
+			order[n++] = i;
+	return n && answers_needed(a, EXPR_ACK, order, n) != ANSWERS_NEVER;
+}
+
+/* Returns the leader of a side, and the fewest other members that a write has to wait for. */
+static replica_set find_acknowledgers(const struct answering *a, const struct ledger_side *side,
+                                      bool is_reported)
+{
+	const replica_set leader = only_replica(side->leader);
+	replica_set set = side->members;
+
+	if (a->ack_rule == ACK_LEADER && leader)
+		return leader;
+	for (uint32_t i = 0; i < a->n && is_reported; i++)
+		if (!(a->may[i] & ANSWERS_WRITES))
+			set &= ~only_replica(i);
+	set |= leader;
+	replica_set fewest = set;
+
+	for (replica_set part = 1; part < set && a->ack_rule == ACK_EXPR; part++)
+		if (!(part & ~set) && (part & leader) == leader &&
+		    __builtin_popcount(part) < __builtin_popcount(fewest) && can_acknowledge(a, part))
+			fewest = part;
+	return fewest;
+}
+
+/* The sides of a split brain get their letters in the order of their first members. */
+static void add_write(struct shard_ledger *sl, const struct state *s, uint32_t number)
+{
+	struct ledger_write w = {.number = number, .fate = WRITE_REFUSED, .only_on = NO_DOMAIN};
+	struct answering a;
+
+	if (!sl->accepts_writes) {
+		vec_push(&sl->writes, w);
+		return;
+	}
+	find_answering_replicas(state_engine(s), state_transition(s, sl->shard), &a);
+	w.fate = WRITE_CONFIRMED;
+	for (uint32_t first = 0, n = 0; first < sl->nreplicas; first++)
+		ARRAY_EACH(side, sl->sides, sl->nsides) {
+			if ((side->members & -side->members) != only_replica(first))
+				continue;
+			w.side = (char)(sl->nsides > 1 ? 'a' + n++ : 0);
+			w.holders = find_acknowledgers(&a, side, side == sl->sides) & sl->loggers;
+			vec_push(&sl->writes, w);
+		}
+	update_fates(sl);
+}
+
+/* ---- slides ---- */
+
+void ledger_open_slide(struct ledger *l, const struct lesson_step *slide)
+{
+	ARRAY_EACH(step, slide->steps, slide->nopening)
+		take_step(l, step);
+	l->last_number += slide->writes;
+	l->has_new_write = slide->writes;
+	VEC_EACH(sl, &l->shards) {
+		catch_up(sl);
+		if (slide->writes)
+			add_write(sl, l->state, l->last_number);
+	}
+}
+
+void ledger_finish_slide(struct ledger *l, const struct lesson_step *slide)
+{
+	for (uint32_t i = slide->nopening; i < slide->nsteps; i++)
+		take_step(l, &slide->steps[i]);
+}
+
+static void add_shard(struct ledger *l, uint32_t shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(l->state, shard);
+	struct shard_ledger sl = {0};
+
+	read_replicas(&sl, l->state, &why);
+	vec_push(&sl.writes,
+	         (struct ledger_write){.number = FIRST_WRITE, .holders = sl.loggers | sl.backups});
+	update_fates(&sl);
+	vec_push(&l->shards, sl);
+}
+
+void ledger_begin(struct ledger *l, struct engine *e)
+{
+	const struct model *m = engine_model(e);
+
+	*l = (struct ledger){.state = state_new(e), .last_number = FIRST_WRITE};
+	if (!lesson_has_writes(m))
+		return;
+	ARRAY_EACH(sv, m->services, count_own_services(m))
+		if (sv->nshards == 1 && is_asked_about(m, (uint32_t)(sv - m->services)) &&
+		    can_follow(m, sv->first_shard))
+			add_shard(l, sv->first_shard);
+}
+
+void ledger_release(struct ledger *l)
+{
+	VEC_EACH(sl, &l->shards)
+		vec_free(&sl->writes);
+	vec_free(&l->shards);
+	state_free(l->state);
+	l->state = NULL;
+}

@@ -1,0 +1,472 @@
+/*
+ * revive - finds the fewest repairs after which all shards run: see analysis/revive/revive.h
+ *
+ * Sets of repairs are tried by size. If a shard is still down after a set, only repairs that matter
+ * to this shard are added to it. Repairs that were tried before at the same point are excluded, so
+ * that no set is tried twice.
+ *
+ * Some shards don't run if everything returns at once, because members that failed earlier disturb
+ * the last ones. Then the repairs are taken one after the other, those of the last failures first.
+ * Some shards wait for a person even if everything is back. Then each set ends with an `accept` of
+ * their services, but only if no shard loses data by it.
+ */
+#include "analysis/revive/revive.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/bisect.h"
+#include "base/sort.h"
+#include "base/table.h"
+#include "engine/evaluate.h"
+#include "model/implied.h"
+#include "model/topology.h"
+
+#define MAX_TRIES 50000 /* evaluated steps; then it accepts a set that may not be the smallest */
+
+/* `data`: what is left of its data after all repairs; with an `accept`, no less may be left. */
+struct down_shard { uint32_t shard; uint8_t data; };
+
+struct revival_search {
+	struct state *s;
+	const struct model *m;
+	struct work_limit *work_limit;
+	struct revivals *ret;
+	VEC(struct action) repairs; /* all possible repairs */
+	VEC(struct action) accepts; /* of services that a person must start; part of each set */
+	VEC(struct down_shard) down; /* shards that are down and can run again */
+	bool in_turn;               /* repairs are separate steps, in the order of `repairs` */
+	size_t start;               /* position of `s` before any repairs */
+	uint32_t *chosen, n;        /* indexes in `repairs` */
+	bool *excluded;             /* [returns] */
+	uint32_t tries;
+};
+
+static bool is_down(const struct state *s, uint32_t shard)
+{
+	const struct outcome *o = state_outcome(s, shard);
+
+	return !is_yes_or_partial(o->writes) || !is_yes_or_partial(o->reads);
+}
+
+/* ---- trying ---- */
+
+static void take(struct revival_search *x, struct action *actions, uint32_t n, enum effect *effects)
+{
+	state_step(x->s, &(struct step){actions, n}, effects);
+	x->tries++;
+}
+
+/*
+ * Takes these repairs and all accepts, until undo_repairs(). `effects` has room for all of them, or
+ * is NULL.
+ */
+static void apply_repairs(struct revival_search *x, const uint32_t *set, uint32_t n,
+                          enum effect *effects)
+{
+	uint32_t naccepts = (uint32_t)x->accepts.len;
+	CLEANUP(free_pointer) uint32_t *order = xcalloc(n + 1ul, sizeof(*order));
+	CLEANUP(free_pointer) struct action *actions = xcalloc(n + naccepts + 1ul, sizeof(*actions));
+
+	if (n)
+		memcpy(order, set, n * sizeof(*order));
+	if (x->in_turn)
+		sort_stable(order, n, sizeof(*order), by_number);
+	for (uint32_t i = 0; i < n; i++)
+		actions[i] = x->repairs.at[order[i]];
+	for (uint32_t i = 0; i < naccepts; i++)
+		actions[n + i] = x->accepts.at[i];
+	for (uint32_t i = 0; x->in_turn && i < n; i++)
+		take(x, &actions[i], 1, effects ? effects + i : NULL);
+	if (!x->in_turn)
+		take(x, actions, n + naccepts, effects);
+	else if (naccepts || !n)
+		take(x, actions + n, naccepts, effects ? effects + n : NULL);
+}
+
+static void undo_repairs(struct revival_search *x)
+{
+	while (state_position(x->s) > x->start)
+		state_undo(x->s);
+}
+
+static bool is_restored(const struct revival_search *x, const struct down_shard *d)
+{
+	return !is_down(x->s, d->shard) &&
+	       (!x->accepts.len || state_outcome(x->s, d->shard)->data_if_moved <= d->data);
+}
+
+/* Returns the first shard that is still down after these repairs, or NO_SHARD. */
+static uint32_t first_down_after(struct revival_search *x, const uint32_t *set, uint32_t n)
+{
+	size_t i = 0;
+
+	apply_repairs(x, set, n, NULL);
+	while (i < x->down.len && is_restored(x, &x->down.at[i]))
+		i++;
+	undo_repairs(x);
+	work_spend(x->work_limit, i + 1);
+	return i < x->down.len ? x->down.at[i].shard : NO_SHARD;
+}
+
+static uint32_t count_running(struct revival_search *x, uint32_t *ret_unsafe)
+{
+	uint32_t running = 0;
+
+	*ret_unsafe = 0;
+	VEC_EACH(d, &x->down) {
+		running += !is_down(x->s, d->shard);
+		*ret_unsafe += state_outcome(x->s, d->shard)->data_if_moved != DATA_SAFE;
+	}
+	work_spend(x->work_limit, x->down.len + 1);
+	return running;
+}
+
+/* A service with dependencies may wait for any place, and a partition can matter to all shards. */
+static bool matters_to(const struct revival_search *x, const struct action *a, uint32_t shard)
+{
+	const struct model *m = x->m;
+
+	if (a->verb == VERB_JOIN || a->place >= m->ndomains ||
+	    m->services[model_service_of(m, shard)].nneeds)
+		return true;
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		domain_id d = shard_places(m, shard)[i];
+
+		if (domain_contains(m, a->place, d) || domain_contains(m, d, a->place))
+			return true;
+	}
+	return false;
+}
+
+/* ---- results ---- */
+
+/*
+ * Orders the repairs of a set. The first one makes the most data safe; if several do, it also makes
+ * the most shards run.
+ */
+static void order_repairs(struct revival_search *x, uint32_t *order, uint32_t n)
+{
+	for (uint32_t i = 0; i < n; i++) {
+		uint32_t best = i, most = 0, least_unsafe = UINT32_MAX, first = order[i];
+
+		for (uint32_t k = i; k < n; k++) {
+			uint32_t unsafe;
+
+			take(x, &x->repairs.at[order[k]], 1, NULL);
+			uint32_t running = count_running(x, &unsafe);
+			state_undo(x->s);
+			if (unsafe > least_unsafe || (unsafe == least_unsafe && running <= most))
+				continue;
+			best = k;
+			most = running;
+			least_unsafe = unsafe;
+		}
+		order[i] = order[best];
+		order[best] = first;
+		take(x, &x->repairs.at[order[i]], 1, NULL);
+	}
+	undo_repairs(x);
+}
+
+static uint32_t find_first_unsafe(const struct revival_search *x)
+{
+	VEC_EACH(d, &x->down)
+		if (!target_holds(TARGET_DATA, state_outcome(x->s, d->shard)))
+			return d->shard;
+	return NO_SHARD;
+}
+
+/* Takes all steps, and sets the parts of `r`. Returns how many shards run then. */
+static uint32_t follow(struct revival_search *x, const uint32_t *order, bool reversed,
+                       struct revival *r)
+{
+	uint32_t before = 0, nrepairs = r->n - (uint32_t)x->accepts.len;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		uint32_t at = reversed ? nrepairs - 1 - i : i;
+		struct action *a = i < nrepairs ? &x->repairs.at[order[at]] : &x->accepts.at[i - nrepairs];
+
+		take(x, a, 1, NULL);
+		uint32_t running = count_running(x, &r->unsafe);
+		r->parts[i] = (struct revival_part){*a, running > before ? running - before : 0};
+		before = running > before ? running : before;
+	}
+	r->first_unsafe = find_first_unsafe(x);
+	undo_repairs(x);
+	return before;
+}
+
+/*
+ * If the best order doesn't restore all shards, the reverse one may. Of several revivals, the
+ * safest come first.
+ */
+static void add_revival(struct revival_search *x, const uint32_t *set, uint32_t n)
+{
+	struct revival r = {.n = n + (uint32_t)x->accepts.len};
+	CLEANUP(free_pointer) uint32_t *order = xcalloc(n + 1ul, sizeof(*order));
+	size_t at = x->ret->all.len;
+
+	memcpy(order, set, n * sizeof(*order));
+	r.parts = arena_alloc(&x->ret->arena, (r.n + 1ul) * sizeof(*r.parts));
+	if (x->in_turn)
+		sort_stable(order, n, sizeof(*order), by_number);
+	else
+		order_repairs(x, order, n);
+	uint32_t running = follow(x, order, false, &r);
+	if (running < x->down.len && follow(x, order, true, &r) < running)
+		follow(x, order, false, &r);
+	vec_push(&x->ret->all, r);
+	for (; at > 0 && r.unsafe < x->ret->all.at[at - 1].unsafe; at--)
+		x->ret->all.at[at] = x->ret->all.at[at - 1];
+	x->ret->all.at[at] = r;
+}
+
+/* Adds all sets of this size that include the chosen repairs and no excluded ones. */
+static void try_sets(struct revival_search *x, uint32_t size)
+{
+	uint32_t shard = first_down_after(x, x->chosen, x->n);
+	CLEANUP(vec_release) VEC(uint32_t) tried = {0};
+
+	if (shard == NO_SHARD && x->n == size)
+		add_revival(x, x->chosen, x->n);
+	for (uint32_t i = 0; shard != NO_SHARD && x->n < size && i < x->repairs.len; i++) {
+		if (x->excluded[i] || !matters_to(x, &x->repairs.at[i], shard))
+			continue;
+		if (x->tries >= MAX_TRIES || work_ended(x->work_limit) || x->ret->all.len >= REVIVALS_MAX)
+			break;
+		x->chosen[x->n++] = i;
+		x->excluded[i] = true;
+		vec_push(&tried, i);
+		try_sets(x, size);
+		x->n--;
+	}
+	VEC_EACH(i, &tried)
+		x->excluded[*i] = false;
+}
+
+/* Starts with all repairs, and removes one after the other if all shards still run without it. */
+static void find_any_sufficient_set(struct revival_search *x)
+{
+	uint32_t n = (uint32_t)x->repairs.len;
+
+	for (uint32_t i = 0; i < n; i++)
+		x->chosen[i] = i;
+	for (uint32_t i = n; i-- > 0 && !work_ended(x->work_limit);) {
+		uint32_t left_out = x->chosen[i];
+
+		memmove(x->chosen + i, x->chosen + i + 1, (n - i - 1) * sizeof(*x->chosen));
+		n--;
+		if (first_down_after(x, x->chosen, n) == NO_SHARD)
+			continue;
+		memmove(x->chosen + i + 1, x->chosen + i, (n - i) * sizeof(*x->chosen));
+		x->chosen[i] = left_out;
+		n++;
+	}
+	add_revival(x, x->chosen, n);
+}
+
+/* ---- all repairs ---- */
+
+/* Returns whether a `stop` has stopped replicas of a shard. Looks at each transition once. */
+static bool has_stopped(const struct state *s, uint32_t shard, struct table *known)
+{
+	uint32_t at = table_first(known, state_transition(s, shard));
+	struct shard_why why = {.nreplicas = 0};
+
+	if (at != TABLE_END)
+		return table_value(known, at);
+	state_why(s, shard, &why);
+	table_add(known, state_transition(s, shard), why.stopped != 0);
+	return why.stopped;
+}
+
+/* A `heal` of a domain that is up starts the replicas there that were stopped. */
+static void list_stopped(struct revival_search *x, const struct state *s)
+{
+	CLEANUP(free_pointer) bool *listed = xcalloc(x->m->ndomains, sizeof(*listed));
+	CLEANUP(table_release) struct table known = {0};
+
+	for (uint32_t g = 0; g < x->m->nshards; g++) {
+		if (!is_down(s, g) || !has_stopped(s, g, &known))
+			continue;
+		for (uint32_t i = 0; i < shard_size(x->m, g); i++) {
+			domain_id d = shard_places(x->m, g)[i];
+			struct action heal = action_on(VERB_HEAL, d, NO_PLACE);
+
+			if (!listed[d] && state_mark(s, d) == MARK_NONE &&
+			    state_predict_effect(s, &heal) == EFFECT_DONE)
+				vec_push(&x->repairs, heal);
+			listed[d] = true;
+		}
+	}
+}
+
+static void list_repairs(struct revival_search *x, const struct state *s)
+{
+	size_t ncuts;
+	const struct cut *cuts = state_cuts(s, &ncuts);
+
+	for (place_id p = 1; p < x->m->ndomains + x->m->nshared; p++)
+		if (state_mark(s, p) != MARK_NONE)
+			vec_push(&x->repairs, action_on(VERB_HEAL, p, NO_PLACE));
+	for (size_t i = 0; i < ncuts; i++)
+		vec_push(&x->repairs, action_on(VERB_JOIN, cuts[i].place, cuts[i].other));
+	list_stopped(x, s);
+}
+
+/* ---- shards that can run again ---- */
+
+/* Removes accepts that make no shard of their service run, or by which one loses data. */
+static void filter_accepts(struct revival_search *x, const struct down_shard *all, size_t n)
+{
+	uint32_t nrepairs = (uint32_t)x->repairs.len;
+	CLEANUP(arena_release) struct arena arena = {0};
+	enum effect *effects = arena_alloc(&arena, (nrepairs + x->accepts.len + 1) * sizeof(*effects));
+	bool *loses = arena_alloc(&arena, x->m->nservices);
+	bool *runs = arena_alloc(&arena, x->m->nservices);
+	const enum effect *effect = effects + nrepairs;
+
+	apply_repairs(x, x->chosen, nrepairs, effects);
+	for (size_t i = 0; i < n; i++) {
+		uint32_t service = model_service_of(x->m, all[i].shard);
+
+		runs[service] |= !is_down(x->s, all[i].shard);
+		loses[service] |= state_outcome(x->s, all[i].shard)->data_if_moved > all[i].data;
+	}
+	undo_repairs(x);
+	VEC_KEEP(a, &x->accepts, *effect++ == EFFECT_DONE && runs[a->service] && !loses[a->service]);
+}
+
+/* Sorts the repairs: those of the last failures first, and those of no failure before them. */
+static void sort_by_failure(struct revival_search *x)
+{
+	size_t sorted = 0;
+
+	for (size_t step = state_position(x->s); step-- > 0;) {
+		const struct step *failures = state_step_at(x->s, step);
+
+		for (uint32_t k = 0; k < failures->nactions; k++)
+			for (size_t i = sorted; i < x->repairs.len; i++) {
+				struct action a = x->repairs.at[i];
+
+				if (a.place != failures->actions[k].place || a.other != failures->actions[k].other)
+					continue;
+				x->repairs.at[i] = x->repairs.at[sorted];
+				x->repairs.at[sorted++] = a;
+			}
+	}
+}
+
+/* Moves the shards that run after all repairs from `all` to x->down. Returns how many are left. */
+static size_t take_running(struct revival_search *x, struct down_shard *all, size_t n)
+{
+	size_t left = 0;
+
+	apply_repairs(x, x->chosen, (uint32_t)x->repairs.len, NULL);
+	for (size_t i = 0; i < n; i++) {
+		all[i].data = state_outcome(x->s, all[i].shard)->data_if_moved;
+		if (is_down(x->s, all[i].shard))
+			all[left++] = all[i];
+		else
+			vec_push(&x->down, all[i]);
+	}
+	undo_repairs(x);
+	return left;
+}
+
+#define MAX_IN_TURN 200u /* repairs */
+
+typedef VEC(struct down_shard) shard_list;
+
+/* Lists the shards that are down and don't recover by themselves. */
+static void list_all_down(struct revival_search *x, shard_list *ret)
+{
+	vec_clear(ret);
+	apply_repairs(x, NULL, 0, NULL);
+	for (uint32_t g = 0, end = count_own_shards(x->m); g < end; g++)
+		if (is_down(x->s, g))
+			vec_push(ret, (struct down_shard){g, DATA_SAFE});
+	undo_repairs(x);
+}
+
+/* Returns whether more shards run after all repairs if they are taken one after the other. */
+static bool is_better_in_turn(struct revival_search *x, size_t left)
+{
+	CLEANUP(vec_release) shard_list down = {0};
+
+	if (!left || x->repairs.len < 2 || x->repairs.len > MAX_IN_TURN)
+		return false;
+	list_all_down(x, &down);
+	sort_by_failure(x);
+	x->in_turn = true;
+	apply_repairs(x, x->chosen, (uint32_t)x->repairs.len, NULL);
+	VEC_EACH(d, &down)
+		left -= left && is_down(x->s, d->shard);
+	undo_repairs(x);
+	x->in_turn = left;
+	return left;
+}
+
+/* Lists the shards that run after all repairs but wouldn't recover by themselves. */
+static void list_down(struct revival_search *x)
+{
+	CLEANUP(vec_release) shard_list down = {0};
+
+	list_all_down(x, &down);
+	down.len = take_running(x, down.at, down.len);
+	if (is_better_in_turn(x, down.len)) {
+		vec_clear(&x->down);
+		list_all_down(x, &down);
+		down.len = take_running(x, down.at, down.len);
+	}
+	struct action accept = action_on(VERB_ACCEPT, NO_PLACE, NO_PLACE);
+	accept.shard = NO_SHARD;
+	VEC_EACH(d, &down) {
+		accept.service = model_service_of(x->m, d->shard);
+		if (!x->accepts.len || x->accepts.at[x->accepts.len - 1].service != accept.service)
+			vec_push(&x->accepts, accept);
+	}
+	if (x->accepts.len)
+		filter_accepts(x, down.at, down.len);
+	if (x->accepts.len)
+		down.len = take_running(x, down.at, down.len);
+	vec_sort(&x->down, by_number);
+	x->ret->stay_down = (uint32_t)down.len;
+	x->ret->in_turn = x->in_turn;
+}
+
+void find_revivals(const struct state *s, struct work_limit *w, struct revivals *ret)
+{
+	struct revival_search x = {.m = engine_model(state_engine(s)), .work_limit = w, .ret = ret};
+
+	*ret = (struct revivals){.smallest = true};
+	list_repairs(&x, s);
+	x.s = state_clone(s);
+	x.start = state_position(s);
+	ret->failed = (uint32_t)x.repairs.len;
+	x.chosen = xcalloc(x.repairs.len + 1, sizeof(*x.chosen));
+	x.excluded = xcalloc(x.repairs.len + 1, sizeof(*x.excluded));
+	for (uint32_t i = 0; i < x.repairs.len; i++)
+		x.chosen[i] = i;
+	list_down(&x);
+	for (uint32_t size = x.accepts.len ? 0 : 1;
+	     x.down.len && !ret->all.len && size <= x.repairs.len; size++)
+		try_sets(&x, size);
+	ret->smallest = !x.down.len || ret->all.len;
+	if (!ret->smallest)
+		find_any_sufficient_set(&x);
+	uint32_t *shards = arena_alloc(&ret->arena, (x.down.len + 1) * sizeof(*shards));
+	for (size_t i = 0; i < x.down.len; i++)
+		shards[i] = x.down.at[i].shard;
+	ret->shards = shards;
+	ret->nshards = (uint32_t)x.down.len;
+	state_free(x.s);
+	free_all(x.repairs.at, x.accepts.at, x.down.at, x.chosen, x.excluded);
+}
+
+void revivals_release(struct revivals *r)
+{
+	vec_free(&r->all);
+	arena_release(&r->arena);
+}

@@ -1,0 +1,352 @@
+/* interpretations - replays steps under the readings of doubts about states and locations */
+#include "analysis/unknowns/interpretations.h"
+
+#include <string.h>
+
+#include "analysis/analysis.h"
+#include "analysis/unknowns/interpreted_model_p.h"
+#include "model/members.h"
+#include "model/names.h"
+#include "model/scenario.h"
+
+static uint32_t count_replicas_in(const struct model *m, uint32_t shard, domain_id domain)
+{
+	uint32_t n = 0;
+
+	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+		n += domain_contains(m, domain, *place);
+	return n;
+}
+
+static bool is_only_shard_in(const struct model *m, uint32_t shard, domain_id domain)
+{
+	if (count_replicas_in(m, shard, domain) < shard_size(m, shard))
+		return false;
+	for (uint32_t g = 0; g < m->nshards; g++)
+		if (g != shard && count_replicas_in(m, g, domain))
+			return false;
+	return true;
+}
+
+/*
+ * Returns the shard of a service that others need, such as dedicated controllers, if the machines
+ * of unknown location have all of it and nothing else. Otherwise, returns NO_SHARD.
+ */
+static uint32_t find_unlocated_quorum(const struct model *m, const struct doubt *d)
+{
+	if (d->reading != READING_LOCATION || d->is_listed || d->nmachines != 1)
+		return NO_SHARD;
+	ARRAY_EACH(sv, m->services, m->nservices)
+		ARRAY_EACH(need, sv->needs, sv->nneeds) {
+			const struct service *needed = &m->services[need->service];
+
+			if (needed->nshards == 1 && is_only_shard_in(m, needed->first_shard, *d->machines))
+				return needed->first_shard;
+		}
+	return NO_SHARD;
+}
+
+static void begin_with_danger(struct reading *r, struct engine *stated, const doubt_list *doubts,
+                              enum reading_strength strength, const uint8_t *danger)
+{
+	*r = (struct reading){.stated = engine_model(stated)};
+	VEC_EACH(d, doubts) {
+		vec_push(&r->doubts, *d);
+		vec_push(&r->quorums, find_unlocated_quorum(r->stated, *d));
+	}
+	r->model = doubted_model(r->stated, doubts, strength);
+	VEC_EACH(d, doubts)
+		if ((*d)->reading == READING_PLACE)
+			place_at_worst(r->model, *d, danger);
+	r->engine = r->model ? engine_new(r->model) : stated;
+}
+
+void reading_begin(struct reading *r, struct engine *stated, const doubt_list *doubts,
+                   enum reading_strength strength)
+{
+	begin_with_danger(r, stated, doubts, strength, NULL);
+}
+
+bool has_unplaced_replicas(const doubt_list *doubts)
+{
+	VEC_EACH(d, doubts)
+		if ((*d)->reading == READING_PLACE)
+			return true;
+	return false;
+}
+
+void reading_begin_for(struct reading *r, const struct state *s, const struct step *step,
+                       const doubt_list *doubts, enum reading_strength strength)
+{
+	CLEANUP(free_pointer) uint8_t *danger =
+		has_unplaced_replicas(doubts) ? find_danger(s, step) : NULL;
+
+	begin_with_danger(r, state_first_engine(s), doubts, strength, danger);
+}
+
+void reading_end(struct reading *r)
+{
+	if (r->model)
+		engine_free(r->engine);
+	model_free_members(r->model);
+	vec_free(&r->doubts);
+	vec_free(&r->quorums);
+}
+
+static bool takes_down(const struct action *a)
+{
+	return a->verb == VERB_KILL || a->verb == VERB_DRAIN || a->verb == VERB_ISOLATE;
+}
+
+/* ---- machines of unknown location ---- */
+
+/* Returns whether a machine that has no known location at a level can be in a place. */
+static bool can_be_in(const struct model *m, domain_id machine, uint8_t level, place_id p)
+{
+	if (place_level(m, p) != level || place_covers(m, p, machine))
+		return false;
+	if (level == LEVEL_SHARED)
+		return true;
+	domain_id known = m->domains[machine].parent;
+	while (known != ROOT && (m->domains[known].level >= level || is_unknown_domain(m, known)))
+		known = m->domains[known].parent;
+	return domain_contains(m, known, p);
+}
+
+static void add_unlocated(const struct model *m, const struct doubt *d, const struct action *a,
+                          read_actions *ret)
+{
+	/* machines in an isolated domain would still reach each other, which a step can't express */
+	enum verb verb = a->verb == VERB_ISOLATE ? VERB_DRAIN : a->verb;
+
+	ARRAY_EACH(machine, d->machines, d->nmachines)
+		if (can_be_in(m, *machine, d->level, a->place))
+			vec_push(ret, action_on(verb, *machine, NO_PLACE));
+}
+
+static bool has_marked_member(const struct model *m, const struct state *s, uint32_t shard)
+{
+	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+		for (domain_id d = *place; d != ROOT; d = m->domains[d].parent)
+			if (state_mark(s, d) != MARK_NONE)
+				return true;
+	return false;
+}
+
+static bool step_names_place(const struct step *step, place_id p)
+{
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (takes_down(a) && a->place == p)
+			return true;
+	return false;
+}
+
+/*
+ * Reads a quorum without locations like one that isn't listed at all: it is spread evenly. Each
+ * domain that is down, or that the step takes, has the largest share, and other members than the
+ * rest. Returns false, and adds nothing, if the step does more than take domains down.
+ */
+static bool add_shares_of_quorum(const struct model *m, const struct state *stated,
+                                 const struct doubt *d, uint32_t shard, const struct step *step,
+                                 read_actions *ret)
+{
+	uint32_t n = shard_size(m, shard), domains = 0, taken = 0;
+	enum verb verb = VERB_DRAIN;
+
+	ARRAY_EACH(a, step->actions, step->nactions) {
+		if (!takes_down(a))
+			return false;
+		if (a->verb == VERB_KILL)
+			verb = VERB_KILL;
+	}
+	bool takes_any = false;
+
+	for (domain_id p = 1; p < m->ndomains; p++) {
+		if (!can_be_in(m, *d->machines, d->level, p))
+			continue;
+		domains++;
+		takes_any |= step_names_place(step, p);
+		taken += step_names_place(step, p) || state_mark(stated, p) != MARK_NONE;
+	}
+	for (uint32_t i = 0; takes_any && i < n && i < taken * ((n + domains - 1) / domains); i++)
+		vec_push(ret, action_on(verb, shard_places(m, shard)[i], NO_PLACE));
+	return true;
+}
+
+struct step reading_of_step(const struct reading *r, const struct state *stated,
+                            const struct step *step, read_actions *ret)
+{
+	vec_clear(ret);
+	ARRAY_EACH(a, step->actions, step->nactions)
+		vec_push(ret, *a);
+	VEC_EACH(d, &r->doubts) {
+		uint32_t quorum = r->quorums.at[d - r->doubts.at];
+
+		if ((*d)->reading != READING_LOCATION)
+			continue;
+		if (quorum != NO_SHARD && !has_marked_member(r->stated, stated, quorum) &&
+		    add_shares_of_quorum(r->stated, stated, *d, quorum, step, ret))
+			continue;
+		ARRAY_EACH(a, step->actions, step->nactions)
+			if (takes_down(a) || (a->verb == VERB_HEAL && a->place != NO_PLACE))
+				add_unlocated(r->stated, *d, a, ret);
+	}
+	return (struct step){ret->at, (uint32_t)ret->len};
+}
+
+/* ---- machines of unknown state ---- */
+
+bool step_takes_machine(const struct model *m, const struct step *step, domain_id machine)
+{
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (takes_down(a) && (place_covers(m, a->place, machine) ||
+		                      (a->place < m->ndomains && domain_contains(m, machine, a->place))))
+			return true;
+	return false;
+}
+
+bool reading_depends_on_step(const struct reading *r, const struct step *next)
+{
+	VEC_EACH(d, &r->doubts) {
+		if ((*d)->reading != READING_STATE)
+			continue;
+		ARRAY_EACH(machine, (*d)->machines, (*d)->nmachines)
+			if (step_takes_machine(r->stated, next, *machine))
+				return true;
+	}
+	return false;
+}
+
+size_t state_as_found_steps(const struct state *s)
+{
+	const struct scenario *found = scenario_named(engine_model(state_engine(s)), AS_FOUND);
+
+	if (!found || found->nsteps > state_position(s))
+		return 0;
+	for (uint32_t i = 0; i < found->nsteps; i++)
+		if (!same_step(&found->steps[i], state_step_at(s, i)))
+			return 0;
+	return found->nsteps;
+}
+
+/* Returns false for a state that leaves out what was down: then, everything is up on purpose. */
+static bool starts_as_found(const struct state *s)
+{
+	const struct scenario *found = scenario_named(engine_model(state_engine(s)), AS_FOUND);
+
+	return !found || state_as_found_steps(s) == found->nsteps;
+}
+
+/* Sorts the machines of unknown state into those that are read as up, [domain], and as down. */
+static void read_states(const struct reading *r, const struct step *next, bool *ret_up,
+                        read_actions *ret_kills)
+{
+	VEC_EACH(d, &r->doubts) {
+		if ((*d)->reading != READING_STATE)
+			continue;
+		ARRAY_EACH(machine, (*d)->machines, (*d)->nmachines) {
+			if (next && step_takes_machine(r->stated, next, *machine))
+				ret_up[*machine] = true;
+			else
+				vec_push(ret_kills, action_on(VERB_KILL, *machine, NO_PLACE));
+		}
+	}
+}
+
+/* Takes a step of 'as-found' without the failures of machines that are read as up. */
+static void replay_as_found(struct state *s, const struct step *step, const bool *up)
+{
+	const struct model *m = engine_model(state_engine(s));
+	CLEANUP(vec_release) read_actions kept = {0};
+
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (!takes_down(a) || a->place >= m->ndomains || !up[a->place])
+			vec_push(&kept, *a);
+	state_step(s, &(struct step){kept.at, (uint32_t)kept.len}, NULL);
+}
+
+struct state *reading_replay(const struct reading *r, const struct state *stated, size_t nsteps,
+                             const struct step *next)
+{
+	CLEANUP(free_pointer) bool *up = xcalloc(r->stated->ndomains, sizeof(*up));
+	CLEANUP(vec_release) read_actions kills = {0}, actions = {0};
+	struct state *s = state_new(r->engine);
+	size_t nfound = state_as_found_steps(stated), i = 0;
+
+	if (starts_as_found(stated))
+		read_states(r, next, up, &kills);
+	for (; i < nfound && i < nsteps; i++)
+		replay_as_found(s, state_step_at(stated, i), up);
+	if (kills.len)
+		state_step(s, &(struct step){kills.at, (uint32_t)kills.len}, NULL);
+	for (; i < nsteps; i++) {
+		struct step step = reading_of_step(r, stated, state_step_at(stated, i), &actions);
+
+		state_step(s, &step, NULL);
+	}
+	return s;
+}
+
+/* ---- machines that a doubt is about ---- */
+
+/* Returns whether a place has a machine of the doubt that is up. */
+static bool has_doubted_machine(const struct state *s, place_id p, const struct doubt *d)
+{
+	const struct model *m = engine_model(state_engine(s));
+	uint32_t n;
+	const domain_id *domains = place_domains(m, &p, &n);
+
+	ARRAY_EACH(taken, domains, n) {
+		/* a domain whose known machines are all down can have one that no export lists */
+		if (!d->nmachines && !state_gone_by_marks(s, *taken))
+			return true;
+		if (state_gone(s, *taken))
+			continue;
+		ARRAY_EACH(machine, d->machines, d->nmachines)
+			if (domain_contains(m, *machine, *taken) ||
+			    (domain_contains(m, *taken, *machine) && !state_gone(s, *machine)))
+				return true;
+	}
+	return false;
+}
+
+uint32_t count_taken_pods(const struct state *before, const struct step *step,
+                          const struct doubt *d)
+{
+	const struct model *m = engine_model(state_engine(before));
+	uint32_t n = 0;
+
+	ARRAY_EACH(machine, d->machines, d->nmachines)
+		n += !state_gone(before, *machine) && step_takes_machine(m, step, *machine);
+	return n;
+}
+
+/* A drain only concerns a service if it takes one of its replicas. */
+static bool meets_gap(const struct state *before, const struct action *a, const struct doubt *d)
+{
+	const struct model *m = engine_model(state_engine(before));
+	const struct service *sv = &m->services[d->service];
+
+	if (!(d->verbs >> a->verb & 1))
+		return false;
+	if (d->nmachines)
+		return has_doubted_machine(before, a->place, d);
+	if (a->verb != VERB_DRAIN)
+		return true;
+	for (uint32_t i = m->first_replica[sv->first_shard];
+	     i < m->first_replica[sv->first_shard + sv->nshards]; i++)
+		if (place_covers(m, a->place, m->replicas[i]))
+			return true;
+	return false;
+}
+
+bool step_takes_doubted(const struct state *before, const struct step *step, const struct doubt *d)
+{
+	if (d->spare)
+		return count_taken_pods(before, step, d) > d->spare;
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (d->verbs ? meets_gap(before, a, d) :
+		               takes_down(a) && has_doubted_machine(before, a->place, d))
+			return true;
+	return false;
+}

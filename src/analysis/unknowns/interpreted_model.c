@@ -1,0 +1,283 @@
+/*
+ * interpreted_model - builds the model in which doubts about services came out badly
+ *
+ * A service that the file lacks, such as Kafka's controllers, becomes one shard on all machines of
+ * its cluster, with three copies that are spread as evenly as the topology allows. The engine then
+ * answers for the worst such placement, as it does for any `replication_factor`.
+ */
+#include "analysis/unknowns/interpreted_model_p.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/bisect.h"
+#include "model/level_names.h"
+#include "model/machines.h"
+#include "model/missing_services.h"
+#include "model/names.h"
+#include "model/topology.h"
+
+typedef VEC(domain_id) member_places;
+
+/* ---- where the members of a missing service are ---- */
+
+/*
+ * Adds the machines of a service that aren't `seen` yet. Disks count as their machine. A cluster
+ * with more machines than a shard can have replicas has some just for this purpose.
+ */
+static void add_machines_of(const struct model *m, uint32_t service, bool *seen, member_places *ret)
+{
+	const struct service *sv = &m->services[service];
+	const unsigned machine_level = level_meant(m, "node", 4);
+	const uint32_t end = m->first_replica[sv->first_shard + sv->nshards];
+
+	for (uint32_t i = m->first_replica[sv->first_shard]; i < end && ret->len < MAX_REPLICAS; i++) {
+		domain_id d = m->replicas[i];
+
+		if (machine_level && m->domains[d].level > machine_level)
+			d = domain_at_level(m, d, machine_level);
+		if (!seen[d])
+			vec_push(ret, d);
+		seen[d] = true;
+	}
+}
+
+static bool contains_any(const struct model *m, domain_id outer, const member_places *places)
+{
+	VEC_EACH(d, places)
+		if (domain_contains(m, outer, *d))
+			return true;
+	return false;
+}
+
+/*
+ * Makes room for more members than the cluster has machines: the others are somewhere in the
+ * domains of the widest level. Domains that have no member yet come first.
+ */
+static void add_widest_domains(const struct model *m, member_places *places)
+{
+	CLEANUP(vec_release) member_places used = {0}, unused = {0};
+	uint8_t level = 1;
+
+	while (level <= m->nlevels && count_known_domains(m, level) < 2)
+		level++;
+	for (domain_id d = 1; d < m->ndomains; d++)
+		if (m->domains[d].level == level && level < m->domains[places->at[0]].level)
+			vec_push(contains_any(m, d, places) ? &used : &unused, d);
+	VEC_EACH(d, unused.len ? &unused : &used)
+		if (places->len < MAX_REPLICAS)
+			vec_push(places, *d);
+}
+
+/* Returns how many domains of a level have one of the sorted places, or 0 if one is above it. */
+static uint32_t count_domains_around(const struct model *m, const member_places *places,
+                                     uint8_t level)
+{
+	domain_id last = NO_DOMAIN;
+	uint32_t n = 0;
+
+	VEC_EACH(place, places) {
+		domain_id d = domain_at_level(m, *place, level);
+
+		if (d == NO_DOMAIN)
+			return 0;
+		n += d != last;
+		last = d;
+	}
+	return n;
+}
+
+/* Returns `members` copies on the sorted places, as few as possible in each domain. */
+static struct copies spread_evenly(const struct model *m, const member_places *places,
+                                   uint32_t members)
+{
+	struct copies c = {.n = members, .all = members};
+
+	for (uint8_t level = (uint8_t)m->nlevels; level && c.nlimits < MAX_COPY_LIMITS; level--) {
+		uint32_t domains = count_domains_around(m, places, level);
+
+		if (domains > 1 && domains < places->len)
+			c.limits[c.nlimits++] = (struct copy_limit){level, (members + domains - 1) / domains};
+	}
+	return c;
+}
+
+static bool has_other_machine(const struct model *m, const member_places *places)
+{
+	for (domain_id d = 1; d < m->ndomains; d++) {
+		bool is_taken = has_children(m, d);
+
+		VEC_EACH(place, places)
+			is_taken |= domain_contains(m, *place, d);
+		if (!is_taken)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Places the usual number of members on the machines. Those that find no place are always up,
+ * unless a written topology has no other machine: then the failure of either of two can end the
+ * majority.
+ */
+static void place_usual_members(const struct model *m, const struct doubt *d, member_places *places,
+                                struct missing_service *ret)
+{
+	const uint32_t members = d->need.members;
+
+	if (places->len < members)
+		add_widest_domains(m, places);
+	vec_sort(places, by_number);
+	if (places->len > members)
+		ret->copies = spread_evenly(m, places, members);
+	else if (d->is_of_exports || has_other_machine(m, places))
+		ret->elsewhere = members - (uint32_t)places->len;
+}
+
+/* ---- missing services and dependencies ---- */
+
+struct additions {
+	const struct model *m;
+	const doubt_list *doubts;
+	enum reading_strength strength;
+	struct machines machines;
+	VEC(struct missing_service) services;
+	VEC(struct missing_need) needs;
+	struct arena arena;
+};
+
+static bool lacks_service(const struct doubt *d)
+{
+	return d->reading == READING_SERVICE && d->need.service == NO_SERVICE;
+}
+
+/* Returns whether two doubts are about the same missing service, as those of Kafka's topics are. */
+static bool lack_same_service(const struct additions *x, const struct doubt *a,
+                              const struct doubt *b)
+{
+	const uint32_t *cluster = x->machines.own_cluster_of;
+
+	return lacks_service(b) && cluster[a->service] == cluster[b->service] && !strcmp(a->id, b->id);
+}
+
+/* Adds the service that doubt number `first` lacks, for it and for later ones. Marks these. */
+static void add_missing_service(struct additions *x, size_t first, bool *done, bool *seen)
+{
+	const struct doubt *lacking = x->doubts->at[first];
+	const uint32_t number = x->m->nservices + (uint32_t)x->services.len;
+	struct missing_service added = {.name = x->m->services[lacking->service].name};
+	CLEANUP(vec_release) member_places places = {0};
+
+	for (size_t i = first; i < x->doubts->len; i++) {
+		const struct doubt *d = x->doubts->at[i];
+
+		if (done[i] || !lack_same_service(x, lacking, d))
+			continue;
+		done[i] = true;
+		add_machines_of(x->m, d->service, seen, &places);
+		if (x->strength != READ_QUORUMS_ALONE)
+			vec_push(&x->needs, (struct missing_need){d->service, number, d->need.mode});
+	}
+	VEC_EACH(d, &places)
+		seen[*d] = false;
+	if (x->strength != READ_AT_WORST && lacking->need.members)
+		place_usual_members(x->m, lacking, &places, &added);
+	added.places = arena_copy(&x->arena, places.at, places.len * sizeof(*places.at));
+	added.nplaces = (uint32_t)places.len;
+	vec_push(&x->services, added);
+}
+
+static void list_additions(struct additions *x)
+{
+	CLEANUP(free_pointer) bool *done = xcalloc(x->doubts->len, sizeof(*done));
+	CLEANUP(free_pointer) bool *seen = xcalloc(x->m->ndomains, sizeof(*seen));
+
+	for (size_t i = 0; i < x->doubts->len; i++) {
+		const struct doubt *d = x->doubts->at[i];
+
+		if (d->reading != READING_SERVICE || done[i])
+			continue;
+		if (!lacks_service(d)) {
+			vec_push(&x->needs, (struct missing_need){d->service, d->need.service, d->need.mode});
+			continue;
+		}
+		if (!x->machines.m)
+			machines_begin(&x->machines, x->m);
+		add_missing_service(x, i, done, seen);
+	}
+	if (x->machines.m)
+		machines_end(&x->machines);
+}
+
+/* ---- other semantics ---- */
+
+static void use_other_value(struct service *sv, const struct changed_semantics *otherwise)
+{
+	sv->sem = otherwise->sem;
+	sv->formulas = otherwise->formulas;
+	sv->by_roles = otherwise->by_roles;
+	sv->nby_roles = otherwise->nby_roles;
+	sv->repair = otherwise->repair;
+}
+
+static void change_semantics(struct semantics *sem, const struct service *sv, const struct doubt *d,
+                             enum reading_strength strength)
+{
+	bool has_no_help = strength == READ_AT_WORST;
+
+	if (d->reading == READING_COPIES && sv->usual_copies.all)
+		sem->copies = sv->usual_copies;
+	if (d->reading == READING_SPREAD || (d->reading == READING_COPIES && has_no_help))
+		sem->copies.nlimits = 0;
+	if ((d->reading == READING_MANUAL || (lacks_service(d) && has_no_help)) && sem->has_leader &&
+	    !semantics_elect_leader(sem)) {
+		sem->failover = FAILOVER_OPERATOR;
+		sem->unclean = false;
+	}
+}
+
+static void change_service(struct model *m, const struct doubt *d, enum reading_strength strength)
+{
+	struct service *sv = &m->services[d->service];
+
+	change_semantics(&sv->sem, sv, d, strength);
+	sv->by_roles = arena_copy(&m->arena, sv->by_roles, sv->nby_roles * sizeof(*sv->by_roles));
+	for (uint32_t i = 0; i < sv->nby_roles; i++)
+		change_semantics(&sv->by_roles[i].sem, sv, d, strength);
+}
+
+bool doubt_changes_service(const struct doubt *d)
+{
+	return d->otherwise || d->reading == READING_SERVICE || d->reading == READING_MANUAL ||
+	       d->reading == READING_COPIES || d->reading == READING_SPREAD ||
+	       d->reading == READING_PLACE;
+}
+
+struct model *doubted_model(const struct model *m, const doubt_list *doubts,
+                            enum reading_strength strength)
+{
+	struct additions x = {.m = m, .doubts = doubts, .strength = strength};
+	bool changes = false;
+
+	VEC_EACH(d, doubts)
+		changes |= doubt_changes_service(*d);
+	if (!changes)
+		return NULL;
+	list_additions(&x);
+	struct model *ret = model_with_missing_services(m, x.services.at, (uint32_t)x.services.len,
+	                                                x.needs.at, x.needs.len);
+	/* these replace all semantics, so they come first */
+	VEC_EACH(d, doubts)
+		if ((*d)->reading == READING_COPIES && m->services[(*d)->service].with_usual_copies)
+			use_other_value(&ret->services[(*d)->service],
+			                m->services[(*d)->service].with_usual_copies);
+	VEC_EACH(d, doubts)
+		if ((*d)->otherwise)
+			use_other_value(&ret->services[(*d)->service], (*d)->otherwise);
+	VEC_EACH(d, doubts)
+		if (doubt_changes_service(*d))
+			change_service(ret, *d, strength);
+	free_all(x.services.at, x.needs.at);
+	arena_release(&x.arena);
+	return ret;
+}

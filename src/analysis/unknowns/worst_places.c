@@ -1,0 +1,149 @@
+/* worst_places - puts replicas whose place the file leaves open where a failure hurts most */
+#include "analysis/unknowns/interpreted_model_p.h"
+
+#include "model/level_names.h"
+#include "model/roles.h"
+#include "model/service.h"
+#include "model/shard.h"
+#include "model/topology.h"
+
+enum { SAFE, DOWN_ALREADY, TAKEN };
+
+uint8_t *find_danger(const struct state *s, const struct step *step)
+{
+	const struct model *m = engine_model(state_engine(s));
+	uint8_t *danger = xcalloc(m->ndomains, sizeof(*danger));
+
+	for (domain_id d = 1; d < m->ndomains; d++)
+		danger[d] = state_gone(s, d) ? DOWN_ALREADY : SAFE;
+	ARRAY_EACH(a, step ? step->actions : NULL, step ? step->nactions : 0) {
+		if (a->verb != VERB_KILL && a->verb != VERB_DRAIN && a->verb != VERB_ISOLATE)
+			continue;
+		uint32_t n;
+		const domain_id *tops = place_domains(m, &a->place, &n);
+
+		ARRAY_EACH(top, tops, n)
+			for (domain_id d = *top; d < m->domains[*top].end; d++)
+				danger[d] = TAKEN;
+	}
+	return danger;
+}
+
+static uint8_t danger_of(const uint8_t *danger, domain_id d)
+{
+	return danger ? danger[d] : SAFE;
+}
+
+/* ---- replicas that can be on any machine in their domain ---- */
+
+/* Returns [ndomains]: the first of the leaves in each domain that are in most danger. */
+static domain_id *find_worst_leaves(const struct model *m, const uint8_t *danger)
+{
+	domain_id *worst = xcalloc(m->ndomains, sizeof(*worst));
+
+	for (domain_id d = m->ndomains; d-- > 1;) {
+		domain_id *of_parent = &worst[m->domains[d].parent];
+
+		if (!has_children(m, d))
+			worst[d] = d;
+		if (*of_parent == ROOT || danger_of(danger, worst[d]) >= danger_of(danger, *of_parent))
+			*of_parent = worst[d];
+	}
+	return worst;
+}
+
+/* Returns a domain inside `outer` that has another replica, or else `outer`. */
+static domain_id find_neighbor(const struct model *m, uint32_t shard, domain_id outer)
+{
+	ARRAY_EACH(other, shard_places(m, shard), shard_size(m, shard))
+		if (*other != outer && domain_contains(m, outer, *other))
+			return *other;
+	return outer;
+}
+
+/* Without a danger nearby, a replica joins another one, so that one failure takes both. */
+static void place_on_machines(struct model *m, const struct service *sv, const uint8_t *danger)
+{
+	CLEANUP(free_pointer) domain_id *worst = find_worst_leaves(m, danger);
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		ARRAY_EACH(place, m->replicas + m->first_replica[shard], shard_size(m, shard)) {
+			if (!has_children(m, *place) || is_machine_or_part(m, *place))
+				continue;
+			if (danger_of(danger, worst[*place]) == SAFE)
+				*place = find_neighbor(m, shard, *place);
+			*place = worst[*place];
+		}
+}
+
+/* ---- replicas that can be in any zone of their region ---- */
+
+static bool is_among(const domain_id *places, uint32_t n, domain_id d)
+{
+	ARRAY_EACH(place, places, n)
+		if (*place == d)
+			return true;
+	return false;
+}
+
+/* Returns the zone of a region that is in most danger, of those that aren't `used`. */
+static domain_id find_worst_zone(const struct model *m, domain_id region, const domain_id *used,
+                                 uint32_t nused, const uint8_t *danger)
+{
+	domain_id worst = NO_DOMAIN;
+
+	for (domain_id d = region + 1; d < m->domains[region].end; d = m->domains[d].end)
+		if (!is_among(used, nused, d) &&
+		    (worst == NO_DOMAIN || danger_of(danger, d) > danger_of(danger, worst)))
+			worst = d;
+	return worst;
+}
+
+/*
+ * The members that the provider places come first in each shard. Those that are on the region,
+ * because it has too few zones, join the first one.
+ */
+static void place_in_zones(struct model *m, const struct service *sv, uint8_t level,
+                           const uint8_t *danger)
+{
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		domain_id *places = m->replicas + m->first_replica[shard];
+		const domain_id region = m->domains[places[0]].parent;
+
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			if (m->domains[places[0]].level != level || !domain_contains(m, region, places[i]) ||
+			    m->domains[places[i]].level > level || shard_roles(m, shard)[i] != ROLE_VOTER)
+				break;
+			const domain_id zone = find_worst_zone(m, region, places, i, danger);
+
+			places[i] = zone == NO_DOMAIN ? places[0] : zone;
+		}
+	}
+}
+
+static void place_in_one_zone(struct model *m, const struct service *sv, uint8_t level,
+                              const uint8_t *danger)
+{
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		domain_id *places = m->replicas + m->first_replica[shard];
+		const domain_id region = domain_at_level(m, places[0], level - 1u);
+
+		if (region == NO_DOMAIN || !has_children(m, region))
+			continue;
+		const domain_id zone = find_worst_zone(m, region, places, 0, danger);
+
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (domain_contains(m, region, places[i]) && shard_roles(m, shard)[i] == ROLE_VOTER)
+				places[i] = zone;
+	}
+}
+
+void place_at_worst(struct model *m, const struct doubt *d, const uint8_t *danger)
+{
+	if (d->is_zonal)
+		place_in_one_zone(m, &m->services[d->service], d->level, danger);
+	else if (d->level)
+		place_in_zones(m, &m->services[d->service], d->level, danger);
+	else
+		place_on_machines(m, &m->services[d->service], danger);
+}

@@ -1,0 +1,373 @@
+/* forecast - compares each shard before and after steps. Equal shards are compared once. */
+#include "analysis/whatif/forecast.h"
+
+#include "analysis/latency/latency.h"
+#include "analysis/whatif/outcome_table.h"
+#include "base/table.h"
+#include "engine/harm.h"
+#include "model/shown_services.h"
+
+/* ---- a shard at one point in time ---- */
+
+/* A state, and what its outcomes don't show. */
+struct point_in_time {
+	const struct state *state;
+	const struct model *model;
+	struct machine_load *machines; /* NULL if none is overloaded */
+	struct slower *slower;         /* [nservices]; NULL if no domain is slow */
+	struct rtts *rtts;
+	bool has_strains;
+};
+
+static void point_init(struct point_in_time *at, const struct state *s, struct loads *loads)
+{
+	const struct model *m = engine_model(state_engine(s));
+	size_t nslow, ncuts;
+	uint32_t others;
+
+	*at = (struct point_in_time){.state = s, .model = m};
+	state_cuts(s, &ncuts);
+	state_slow_marks(s, &nslow);
+	if (nslow) {
+		at->slower = find_slower_services(s);
+		at->rtts = rtts_new(m, s);
+	}
+	if (loads && m->knows_load) {
+		struct machine_load *machines = xcalloc(m->ndomains, sizeof(*machines));
+
+		loads_in(loads, s, machines);
+		if (most_overloaded(m, machines, &others) != NO_DOMAIN)
+			at->machines = machines;
+		else
+			free(machines);
+	}
+	at->has_strains = ncuts || at->slower || at->machines;
+}
+
+static void point_release(struct point_in_time *at)
+{
+	rtts_free(at->rtts);
+	free_all(at->machines, at->slower);
+}
+
+static bool is_slower(const struct point_in_time *at, uint32_t service, uint32_t shard)
+{
+	if (!at->slower || at->slower[service].longer <= 0)
+		return false;
+	if (at->slower[service].shards == at->model->services[service].nshards)
+		return true;
+	if (at->slower[service].why == SLOWER_NEEDS)
+		return true;
+	return find_slower_shard(at->state, at->rtts, shard).longer > 0;
+}
+
+/* Returns the troubles that depend on where the replicas of a shard are. */
+static trouble_set strains_of_shard(const struct point_in_time *at, uint32_t service,
+                                    uint32_t shard)
+{
+	trouble_set strains = 0;
+
+	if (is_cut_off(at->state, shard))
+		strains |= TROUBLE_CUT_OFF;
+	if (is_slower(at, service, shard))
+		strains |= TROUBLE_SLOW;
+	if (!at->machines)
+		return strains;
+	ARRAY_EACH(d, shard_places(at->model, shard), shard_size(at->model, shard))
+		if (has_too_much(&at->machines[*d], 1))
+			strains |= TROUBLE_OVERLOAD;
+	return strains;
+}
+
+static inline uint64_t key_of_shard(const struct point_in_time *at, uint32_t service,
+                                    uint32_t shard)
+{
+	const uint64_t key = situation_key(at->state, &at->model->services[service], shard);
+
+	if (!at->has_strains)
+		return key;
+	return hash_mix(key + 1) + strains_of_shard(at, service, shard);
+}
+
+/* Returns whether the situation of a shard, which is slow to find, has more than its outcome. */
+static bool needs_situation(const struct model *m, const struct service *sv,
+                            const struct outcome *o)
+{
+	if (!is_running(o))
+		return sv->nneeds > 0;
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (is_part_of_service(&m->services[need->service]))
+			return true;
+	return false;
+}
+
+static struct service_condition describe_shard(const struct point_in_time *at, uint32_t service,
+                                               uint32_t shard)
+{
+	const struct outcome o = *state_outcome(at->state, shard);
+	trouble_set troubles = troubles_of(&o) | strains_of_shard(at, service, shard);
+	uint32_t waits_for = NO_SERVICE;
+
+	if (needs_situation(at->model, &at->model->services[service], &o)) {
+		const struct situation situation = situation_of_shard(at->state, shard);
+
+		troubles |= situation.troubles;
+		waits_for = situation.waits_for;
+	}
+	struct service_condition c = condition_of_equal_shards(troubles, 1);
+
+	c.waits_for = waits_for;
+	c.rpo = o.rpo;
+	if (troubles & TROUBLE_SLOW)
+		c.slower = at->slower[service].longer;
+	return c;
+}
+
+/* ---- a shard before and after ---- */
+
+/* Shards of a service that are equal at both times. The conditions are for one of them. */
+struct equal_changes {
+	uint32_t first, nshards;
+	struct service_condition now;
+	struct service_change change;
+	trouble_set harm; /* the problems that its outcome gains */
+};
+
+#define NO_CHANGES UINT32_MAX
+
+struct forecaster {
+	struct loads *loads;
+	struct point_in_time now, then;
+	struct state *idle; /* after a step in which nothing happens */
+	VEC(struct equal_changes) changes;
+	struct table index;   /* of `changes` */
+	uint32_t *changes_of; /* [nshards] index in `changes`, or NO_CHANGES */
+};
+
+static struct equal_changes compare_shard(const struct forecaster *work, uint32_t service,
+                                          uint32_t shard)
+{
+	const struct service *sv = &work->now.model->services[service];
+	const struct outcome was = *state_outcome(work->now.state, shard);
+	const struct outcome idle = *state_outcome(work->idle, shard);
+	const struct outcome is = *state_outcome(work->then.state, shard);
+	const struct service_condition now = describe_shard(&work->now, service, shard);
+	struct service_condition then = describe_shard(&work->then, service, shard);
+
+	if (is_yes_or_partial(is.writes))
+		add_service_pause(&then, sv, is.rto);
+	const trouble_set worse = troubles_between(&was, &idle, &is, accepted_pause(sv));
+	trouble_set added = worse | (then.troubles & ~now.troubles);
+
+	if (then.slower > now.slower)
+		added |= TROUBLE_SLOW;
+	if (now.stopped)
+		added &= ~(STOP_TROUBLES | TROUBLE_WAITS);
+	return (struct equal_changes){
+		.first = shard, .now = now, .harm = worse & ~RESERVE_TROUBLES,
+		.change = {.then = then, .added = added, .damages = damages_of(added, then.troubles)}};
+}
+
+static void add_shard(struct forecaster *work, uint32_t service, uint32_t shard)
+{
+	const uint64_t before = key_of_shard(&work->now, service, shard);
+	const uint64_t after = key_of_shard(&work->then, service, shard);
+	const uint32_t known = (uint32_t)work->changes.len;
+	const uint32_t at = table_find_or_add(&work->index, hash_mix(before + 1) + after, known);
+
+	if (at == known)
+		vec_push(&work->changes, compare_shard(work, service, shard));
+	work->changes.at[at].nshards++;
+	work->changes_of[shard] = at;
+}
+
+const struct service_change *change_of_shard(const struct forecast *f, uint32_t shard)
+{
+	const uint32_t at = f->work->changes_of[shard];
+
+	return at == NO_CHANGES ? NULL : &f->work->changes.at[at].change;
+}
+
+/* ---- a service ---- */
+
+void merge_change(struct service_change *sum, const struct service_change *part)
+{
+	merge_condition(&sum->then, &part->then);
+	sum->added |= part->added;
+	sum->damages |= part->damages;
+}
+
+static struct service_condition repeat_shard(struct service_condition c, uint32_t n)
+{
+	c.nshards = c.nworst = c.nrequests = c.ndata = n;
+	c.stopped *= n;
+	return c;
+}
+
+static enum condition_trend trend_between(const struct service_condition *now,
+                                          const struct service_condition *then, bool is_harmed)
+{
+	if (is_outage(now->worst) && !is_outage(then->worst))
+		return TREND_RUNS_AGAIN;
+	if (is_harmed || !is_problem(now->worst))
+		return TREND_OTHER;
+	if (then->worst != now->worst || then->nworst != now->nworst)
+		return TREND_OTHER;
+	if (then->requests != now->requests || then->data != now->data)
+		return TREND_OTHER;
+	if (then->stopped != now->stopped || then->slower != now->slower)
+		return TREND_OTHER;
+	return TREND_SAME;
+}
+
+/* What the steps before the last one have done to a service. */
+struct earlier_harm { duration pause; bool loses_data; };
+
+static void forecast_service(struct forecast *f, uint32_t service, struct earlier_harm earlier)
+{
+	struct forecaster *work = f->work;
+	const struct service *sv = &work->now.model->services[service];
+	const size_t first = work->changes.len;
+	struct service_change *sum = &f->services[service];
+	struct service_condition now = {.nshards = 0};
+	bool is_harmed = earlier.pause || earlier.loses_data;
+
+	for (uint32_t i = 0; i < sv->nshards; i++)
+		add_shard(work, service, sv->first_shard + i);
+	for (size_t i = first; i < work->changes.len; i++) {
+		const struct equal_changes *equal = &work->changes.at[i];
+		const struct service_condition before = repeat_shard(equal->now, equal->nshards);
+		struct service_change change = equal->change;
+
+		change.then = repeat_shard(change.then, equal->nshards);
+		merge_condition(&now, &before);
+		merge_change(sum, &change);
+		forecast_total_add_shards(&f->total, equal->harm, state_outcome(f->then, equal->first),
+		                          equal->nshards);
+		is_harmed |= equal->harm != 0;
+	}
+	if (earlier.pause) {
+		add_service_pause(&sum->then, sv, earlier.pause);
+		sum->added |= TROUBLE_PAUSE;
+	}
+	if (earlier.loses_data)
+		sum->added |= sum->then.troubles & LOSS_TROUBLES;
+	sum->trend = trend_between(&now, &sum->then, is_harmed);
+}
+
+struct service_condition news_of_change(const struct service_change *change)
+{
+	const struct service_condition *then = &change->then;
+
+	if (change->trend != TREND_OTHER || change->added & DATA_TROUBLES)
+		return *then;
+	if (then->data >= CONDITION_DATA_OFFLINE)
+		return *then;
+	return only_requests(then);
+}
+
+enum condition condition_of_change(const struct service_change *change)
+{
+	if (change->trend == TREND_SAME)
+		return CONDITION_RUNNING;
+	return news_of_change(change).worst;
+}
+
+/* ---- all services ---- */
+
+void forecast_init(struct forecast *f, const struct state *now, struct loads *loads)
+{
+	const struct model *m = engine_model(state_engine(now));
+	struct forecaster *work = xcalloc(1, sizeof(*work));
+
+	work->loads = loads;
+	point_init(&work->now, now, loads);
+	work->idle = state_clone(now);
+	state_step(work->idle, &(struct step){NULL, 0}, NULL);
+	work->changes_of = xcalloc(m->nshards + 1ul, sizeof(*work->changes_of));
+	*f = (struct forecast){.then = state_clone(now), .work = work};
+	f->services = xcalloc(m->nservices + 1ul, sizeof(*f->services));
+}
+
+void forecast_release(struct forecast *f)
+{
+	point_release(&f->work->now);
+	state_free(f->work->idle);
+	state_free(f->then);
+	free_all(f->work->changes.at, f->work->changes_of, f->work, f->services);
+}
+
+static void forget_last_forecast(struct forecast *f)
+{
+	const struct model *m = f->work->now.model;
+
+	while (state_position(f->then) > state_position(f->work->now.state))
+		state_undo(f->then);
+	vec_clear(&f->work->changes);
+	memset(f->work->changes_of, 0xff, m->nshards * sizeof(*f->work->changes_of));
+	memset(f->services, 0, m->nservices * sizeof(*f->services));
+	f->total = (struct forecast_total){.pause = 0};
+}
+
+static void add_harm_of_last_step(const struct state *s, struct earlier_harm *ret)
+{
+	const uint32_t nservices = engine_model(state_engine(s))->nservices;
+	CLEANUP(free_pointer) struct step_delta *deltas = xcalloc(nservices + 1ul, sizeof(*deltas));
+
+	state_last_service_deltas(s, deltas);
+	for (uint32_t service = 0; service < nservices; service++) {
+		ret[service].pause = duration_max(ret[service].pause, deltas[service].harm.pause);
+		ret[service].loses_data |= deltas[service].harm.count[DAMAGE_UNSAFE] > 0;
+	}
+}
+
+void forecast_steps(struct forecast *f, const struct step *steps, size_t n)
+{
+	const struct model *m = f->work->now.model;
+	CLEANUP(free_pointer)
+	struct earlier_harm *earlier = xcalloc(m->nservices + 1ul, sizeof(*earlier));
+
+	forget_last_forecast(f);
+	for (size_t i = 0; i < n; i++) {
+		if (i > 0)
+			add_harm_of_last_step(f->then, earlier);
+		state_step(f->then, &steps[i], NULL);
+	}
+	point_init(&f->work->then, f->then, f->work->loads);
+	for (uint32_t service = 0; service < m->nservices; service++) {
+		if (f->only && !f->only[service])
+			continue;
+		if (!is_part_of_service(&m->services[service]))
+			forecast_service(f, service, earlier[service]);
+	}
+	point_release(&f->work->then);
+	table_release(&f->work->index);
+}
+
+void forecast_failure(struct forecast *f, place_id p)
+{
+	struct action kill = action_on(VERB_KILL, p, NO_PLACE);
+
+	forecast_steps(f, &(struct step){&kill, 1}, 1);
+}
+
+struct damaged_services count_damaged_services(const struct forecast *f)
+{
+	const struct model *m = f->work->now.model;
+	const uint32_t nown = count_own_services(m);
+	const damage_set stops = damages_of(STOP_TROUBLES, 0);
+	CLEANUP(free_pointer) damage_set *inherited = xcalloc(m->nservices + 1ul, sizeof(*inherited));
+	struct damaged_services totals = {.all.pause = 0};
+
+	/* a quorum that we infer can stop while its owner runs */
+	for (uint32_t service = nown; service < m->nservices; service++)
+		inherited[owner_of_service(m, service)] |= f->services[service].damages & ~stops;
+	for (uint32_t service = 0; service < nown; service++) {
+		const damage_set damages = f->services[service].damages | inherited[service];
+
+		forecast_total_add(&totals.all, damages, 1);
+		if (!has_one_replica(m, service))
+			forecast_total_add(&totals.replicated, damages, 1);
+	}
+	return totals;
+}

@@ -1,0 +1,211 @@
+/* shard_snapshot - reduces the explanation of a shard to what a table shows of it. */
+#include "analysis/whatif/shard_snapshot.h"
+
+#include "base/table.h"
+#include "engine/evaluate.h"
+#include "model/service.h"
+#include "model/topology.h"
+
+/* ---- the parts inside of replicas, such as the zones of a region ---- */
+
+static bool decides_about_replica(const struct model *m, uint32_t part_shard, uint32_t shard)
+{
+	ARRAY_EACH(replica, shard_places(m, shard), shard_size(m, shard))
+		if (domain_contains(m, *replica, shard_places(m, part_shard)[0]))
+			return true;
+	return false;
+}
+
+/* Counts the domains inside of a replica: "2 AZs, needs 2". */
+static struct quorum_count count_inside(const struct state *s, uint32_t part_shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, part_shard);
+	struct quorum_count count = count_quorum(s, &why);
+
+	count.unit = UNIT_FRAGMENTS;
+	count.level = why.model->domains[shard_places(why.model, part_shard)[0]].level;
+	return count;
+}
+
+/* The count is that of the part if it is the news, or if the shard has no other replica. */
+static void add_part(struct situation *now, const struct state *s, const struct shard_why *why,
+                     uint32_t part_shard)
+{
+	const trouble_set lacking = troubles_of(state_outcome(s, part_shard)) & RESERVE_TROUBLES;
+	const bool is_news = condition_of(lacking) > condition_of(now->troubles);
+
+	if (is_news || (why->nreplicas == 1 && shard_size(why->model, part_shard) > 1))
+		now->quorum = count_inside(s, part_shard);
+	if (is_running(&now->outcome))
+		now->troubles |= lacking;
+}
+
+static void add_parts(struct situation *now, const struct state *s, const struct shard_why *why)
+{
+	const struct model *m = why->model;
+	const struct service *sv = &m->services[model_service_of(m, why->shard)];
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds) {
+		const struct service *part = &m->services[need->service];
+
+		if (!is_part_of_service(part))
+			continue;
+		for (uint32_t g = part->first_shard; g < part->first_shard + part->nshards; g++)
+			if (decides_about_replica(m, g, why->shard))
+				add_part(now, s, why, g);
+	}
+}
+
+/* ---- the situation ---- */
+
+/* A shard without its own quorum waits for a dependency only if that keeps it from recovering. */
+static uint32_t find_awaited_service(const struct shard_why *w, const struct quorum_count *quorum)
+{
+	const bool is_blocked = w->outcome.held || w->unserved || quorum->margin != QUORUM_LOST;
+
+	if (is_running(&w->outcome) || !is_blocked || w->unmet.service == NO_SERVICE)
+		return NO_SERVICE;
+	if (is_part_of_service(&w->model->services[w->unmet.service]))
+		return NO_SERVICE;
+	return w->unmet.service;
+}
+
+static uint32_t find_limiting_service(const struct shard_why *w)
+{
+	if (!is_running(&w->outcome) || !w->need_limits || w->unmet.service == NO_SERVICE)
+		return NO_SERVICE;
+	return w->model->services[w->unmet.service].implied ? NO_SERVICE : w->unmet.service;
+}
+
+/* The file names the first leader. If its successor was elected, nobody can foresee the winner. */
+static bool is_leader_guessed(const struct state *s, const struct shard_why *w)
+{
+	struct engine *e = state_engine(s);
+	uint32_t candidates = 0;
+
+	if (!semantics_elect_leader(shard_semantics(w->model, w->shard)) ||
+	    w->outcome.leader == evaluate_outcome(e, evaluate_healthy(e, w->shard))->leader)
+		return false;
+	ARRAY_EACH(r, w->replicas, w->nreplicas)
+		candidates += r->live && r->in_write_set && r->role < ROLES && role_info[r->role].leads;
+	return candidates > 1;
+}
+
+struct situation situation_of(const struct state *s, const struct shard_why *why)
+{
+	const struct outcome *o = &why->outcome;
+	struct situation now = {
+		.outcome = *o,
+		.troubles = troubles_of(o),
+		.quorum = count_quorum(s, why),
+		.is_stateless = !why->min_fragments && o->data == DATA_SAFE,
+		.leader_is_guessed = is_leader_guessed(s, why),
+		.side_is_guessed = why->side_is_guessed,
+		.speakers = {why->viewpoint, NO_PEER},
+	};
+
+	now.limited_by = find_limiting_service(why);
+	now.waits_for = find_awaited_service(why, &now.quorum);
+	if (now.waits_for != NO_SERVICE)
+		now.troubles |= TROUBLE_WAITS;
+	if (o->split) {
+		now.speakers[0] = why->speakers[0];
+		now.speakers[1] = why->speakers[1];
+	}
+	add_parts(&now, s, why);
+	return now;
+}
+
+struct situation situation_of_shard(const struct state *s, uint32_t shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+
+	return situation_of(s, &why);
+}
+
+/*
+ * The transition doesn't say everything about a shard with dependencies: what it waits for, and
+ * whether its machines are up, depend on where it is.
+ */
+uint64_t situation_key(const struct state *s, const struct service *sv, uint32_t shard)
+{
+	if (!sv->nneeds)
+		return state_transition(s, shard);
+	const struct model *m = engine_model(state_engine(s));
+	const struct outcome *o = state_outcome(s, shard);
+	uint64_t key = hash_pair(state_transition(s, shard), o->wait.cause);
+
+	key = hash_mix(key ^ hash_mix((uint64_t)o->rto + 1));
+	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
+		key = hash_mix(key + state_gone(s, *d));
+	return key;
+}
+
+/* ---- replicas ---- */
+
+/* An elected leader steps down without its quorum. */
+static bool is_leader(const struct shard_why *w, const struct situation *now, uint32_t i)
+{
+	const struct semantics *sem = shard_semantics(w->model, w->shard);
+
+	if (!sem->has_leader)
+		return false;
+	for (unsigned side = 0; side < w->outcome.sides && side < MAX_SIDES; side++)
+		if (w->speakers[side] == i)
+			return true;
+	return w->outcome.leader == i &&
+	       (now->quorum.margin != QUORUM_LOST || now->quorum.for_reads ||
+	        !semantics_elect_leader(sem));
+}
+
+static enum replica_state state_of_serving(const struct shard_why *w, const struct situation *now,
+                                           uint32_t i)
+{
+	const struct replica_why *r = &w->replicas[i];
+	uint8_t role = r->role_there;
+
+	if (role == ROLE_BACKUP)
+		return REPLICA_BACKS_UP;
+	if (role == ROLE_STANDBY || role == ROLE_LEARNER)
+		return REPLICA_FOLLOWS;
+	if (role == ROLE_WITNESS || role == ROLE_ARBITER)
+		return REPLICA_WITNESSES;
+	bool is_behind = role == ROLES || (w->min_fragments && !r->in_write_set && !r->side);
+
+	if (is_leader(w, now, i) && (!is_behind || is_yes_or_partial(w->outcome.writes)))
+		return REPLICA_LEADS;
+	return is_behind ? REPLICA_BEHIND : REPLICA_UP;
+}
+
+enum replica_state replica_state_of(const struct state *s, const struct shard_why *why,
+                                    const struct situation *now, uint32_t i)
+{
+	const struct replica_why *r = &why->replicas[i];
+	uint8_t gone = state_gone(s, r->place);
+
+	if (gone & GONE_DOWN)
+		return gone & GONE_LOST ? REPLICA_FAILED : REPLICA_SHUT_DOWN;
+	if (!r->live && !r->side && !r->follows_side) {
+		if (r->empty)
+			return REPLICA_BEHIND;
+		return r->cut_off ? REPLICA_CUT_OFF : REPLICA_WAITS;
+	}
+	if (shard_copies(why->model, why->shard) < why->nreplicas)
+		return REPLICA_UP;
+	return state_of_serving(why, now, i);
+}
+
+uint64_t situation_hash(const struct situation *now)
+{
+	const struct outcome *o = &now->outcome;
+	const struct quorum_count *q = &now->quorum;
+	const uint64_t parts[] = {
+		o->status, o->writes, o->reads, o->data, o->sides, o->fallback, (uint64_t)o->rpo,
+		o->writes == ANSWER_NO ? o->rto_parts >> RTO_OPERATOR & 1 : 0,
+		q->unit, q->margin, q->up, q->needed, q->of, q->standbys, q->level, q->for_reads,
+		now->waits_for, now->limited_by, now->troubles,
+		now->side_is_guessed, o->incomplete, o->stopped_by_shard,
+	};
+
+	return hash_bytes(parts, sizeof(parts));
+}

@@ -1,0 +1,101 @@
+/* affected_services - finds the services that each of the worst sets breaks */
+#include <string.h>
+
+#include "analysis/survive/needs.h"
+#include "analysis/worst/worst.h"
+#include "analysis/worst/worst_p.h"
+#include "base/sort.h"
+#include "model/implied.h"
+
+/* Sets of each target that are described even after the time limit. */
+#define ALWAYS_DESCRIBED 10u
+
+/* `is_broken` is [nservices]. */
+static void list_root_causes_first(const struct model *m, const bool *is_broken,
+                                   broken_services *ret)
+{
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (is_broken[v] && !needs_any(&m->services[v], is_broken))
+			vec_push(ret, v);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (is_broken[v] && needs_any(&m->services[v], is_broken))
+			vec_push(ret, v);
+}
+
+static void find_damage(struct analysis *a, struct state *s, uint32_t size, struct set_damage *ret)
+{
+	const struct model *m = a->model;
+	CLEANUP(free_pointer) bool *is_stopped = xcalloc(m->nservices + 1ul, sizeof(*is_stopped));
+	CLEANUP(free_pointer) bool *is_unsafe = xcalloc(m->nservices + 1ul, sizeof(*is_unsafe));
+	CLEANUP(free_pointer) bool *is_partial = xcalloc(m->nservices + 1ul, sizeof(*is_partial));
+	const uint32_t nown = count_own_shards(m);
+	size_t n;
+
+	state_step_on(s, VERB_KILL, ret->domains, size);
+	const uint32_t *affected = state_affected(s, &n);
+	ARRAY_EACH(shard, affected, n) {
+		if (*shard >= nown)
+			continue;
+		const struct placement_class *class = placement_class_of(a, *shard);
+		const uint8_t rankings = rankings_of_outcome(a, class, state_outcome(s, *shard));
+
+		if (rankings & (1u << TARGET_WRITES | 1u << TARGET_READS)) {
+			is_stopped[class->service] = true;
+			ret->total.count[DAMAGE_STOP]++;
+		}
+		if (rankings & 1u << TARGET_DATA) {
+			is_unsafe[class->service] = true;
+			ret->total.count[DAMAGE_UNSAFE]++;
+		}
+		if (rankings & 1u << RANKED_BY_CLIENTS) {
+			is_partial[class->service] = true;
+			ret->total.count[DAMAGE_SOME_REQUESTS]++;
+		}
+	}
+	state_undo(s);
+	work_spend(a->work_limit, n + m->nservices + STEP_WORK);
+	list_root_causes_first(m, is_stopped, &ret->stopped);
+	list_root_causes_first(m, is_unsafe, &ret->unsafe);
+	list_root_causes_first(m, is_partial, &ret->partial);
+}
+
+int most_damage_first(const void *a, const void *b)
+{
+	const struct set_damage *x = a, *y = b;
+
+	return compare_forecasts(&y->total, &x->total, BY_BROKEN_SHARDS);
+}
+
+void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, damage_list *ret)
+{
+	CLEANUP(table_release) struct table seen = {0};
+	const size_t first = ret->len, bytes = w->size * sizeof(place_id);
+	const struct worst_target rankings[] = {
+		w->of[TARGET_WRITES], w->of[TARGET_READS], w->of[TARGET_DATA], w->partial};
+	struct state *s = NULL;
+
+	ARRAY_EACH(target, rankings, COUNT_OF(rankings))
+		for (size_t i = 0; i < target->nsets; i++) {
+			struct set_damage d = {.level = level};
+			const uint32_t number = (uint32_t)ret->len;
+
+			if (i >= ALWAYS_DESCRIBED && work_ended(a->work_limit))
+				break;
+			memcpy(d.domains, target->sets[i].domains, bytes);
+			if (table_find_or_add(&seen, hash_bytes(d.domains, bytes), number) != number)
+				continue;
+			s = s ? s : state_at_start(a);
+			find_damage(a, s, w->size, &d);
+			vec_push(ret, d);
+		}
+	state_free(s);
+	if (ret->len > first)
+		sort_stable(ret->at + first, ret->len - first, sizeof(*ret->at), most_damage_first);
+}
+
+void damage_list_release(damage_list *all)
+{
+	VEC_EACH(d, all)
+		free_all(d->stopped.at, d->unsafe.at, d->partial.at);
+	vec_free(all);
+}

@@ -1,0 +1,116 @@
+/* check - runs the checks of a file and those of each service */
+#include <assert.h>
+#include <stdlib.h>
+
+#include "analysis/analysis.h"
+#include "analysis/traffic/traffic.h"
+#include "check/check_p.h"
+#include "check/missed_requirements.h"
+#include "model/guessed_levels.h"
+
+static rule_fn *const file_functions[] = {
+	evaluate_untested,             /* FL205 */
+	evaluate_traffic,              /* FL310 to FL312 */
+	evaluate_room,                 /* FL313 */
+	evaluate_load,                 /* FL314 */
+	evaluate_levels,               /* FL406 */
+	evaluate_found,                /* FL416 */
+	evaluate_scenarios,            /* FL419 */
+	evaluate_shared_rtt,           /* FL423 */
+	evaluate_doubted_requirements, /* FL430 */
+	evaluate_long_pauses,          /* FL435 */
+};
+static rule_fn *const service_functions[] = {
+	evaluate_spread,          /* FL1xx, FL409 */
+	evaluate_survival,        /* FL201 to FL204, FL206, FL301, FL302, FL408, FL410, FL411 */
+	evaluate_pitfalls,        /* FL401 to FL405, FL407 */
+	evaluate_latency,         /* FL412 */
+	evaluate_leaders,         /* FL415 */
+	evaluate_generated,       /* FL417 */
+	evaluate_need_modes,      /* FL418 */
+	evaluate_missing_needs,   /* FL420 */
+	evaluate_product_limits,  /* FL437 */
+	evaluate_locations,       /* FL422 */
+	evaluate_unused_settings, /* FL423 */
+	evaluate_nesting,         /* FL424 */
+	evaluate_assumptions,     /* FL426, FL429 */
+	evaluate_assumed_spread,  /* FL428 */
+	evaluate_unmodeled_data,  /* FL430 */
+};
+
+enum rule_scope { ALL_RULES, REQUIREMENT_RULES };
+
+/* The others report no errors about requirements. */
+static bool is_in_scope(rule_fn *rule, enum rule_scope scope)
+{
+	return scope == ALL_RULES || rule == evaluate_untested || rule == evaluate_traffic ||
+	       rule == evaluate_room || rule == evaluate_load || rule == evaluate_spread ||
+	       rule == evaluate_survival;
+}
+
+/* `only` is as for check_services(). */
+static void run_checks(struct analysis *a, enum rule_scope scope, enum check_detail detail,
+                       const bool *left_out, const bool *only, struct diag_list *diags,
+                       struct requirement_results *results)
+{
+	assert(!left_out || detail != CHECK_MERGED);
+	struct engine *e = analysis_engine(a);
+	struct rtts *rtts = rtts_new(engine_model(e), NULL);
+	CLEANUP(lagging_model_release) struct lagging_model lagging = {0};
+	struct shared_texts texts = {.paths = NULL};
+	struct state *trial = NULL;
+	struct check c = {
+		.a = a,
+		.engine = e,
+		.m = engine_model(e),
+		.detail = detail,
+		.left_out = left_out,
+		.diags = diags,
+		.lagging = &lagging,
+		.texts = &texts,
+		.results = results,
+		.trial = &trial,
+		.rtts = rtts,
+		.prices = model_sets_traffic(engine_model(e)) ? leader_prices_new(a) : NULL,
+	};
+
+	texts.paths = xcalloc((size_t)c.m->ndomains + c.m->nshared, sizeof(*texts.paths));
+	find_right_levels(c.m, c.right_levels);
+	for (size_t i = 0; i < COUNT_OF(file_functions); i++)
+		if (is_in_scope(file_functions[i], scope))
+			file_functions[i](&c);
+	for (uint32_t s = 0; s < c.m->nservices; s++) {
+		if (only && !only[s])
+			continue;
+		select_service(&c, s);
+		for (size_t i = 0; i < COUNT_OF(service_functions) && !c.sv->implied; i++)
+			if (is_in_scope(service_functions[i], scope))
+				service_functions[i](&c);
+	}
+	state_free(trial);
+	rtts_free(rtts);
+	leader_prices_free(c.prices);
+	free(texts.paths);
+}
+
+void check_requirements(struct analysis *a, enum check_detail detail, const bool *left_out,
+                        struct diag_list *diags, struct requirement_results *results)
+{
+	run_checks(a, ALL_RULES, detail, left_out, NULL, diags, results);
+}
+
+void check_model(struct analysis *a, enum check_detail detail, const bool *left_out,
+                 struct diag_list *diags)
+{
+	run_checks(a, ALL_RULES, detail, left_out, NULL, diags, NULL);
+}
+
+void check_services(struct analysis *a, const bool *only, struct diag_list *diags)
+{
+	run_checks(a, ALL_RULES, CHECK_MERGED, NULL, only, diags, NULL);
+}
+
+void check_only_requirements(struct analysis *a, struct diag_list *diags)
+{
+	run_checks(a, REQUIREMENT_RULES, CHECK_MERGED, NULL, NULL, diags, NULL);
+}

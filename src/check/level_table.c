@@ -1,0 +1,258 @@
+/* level_table - joins the harm at each level with the results of requirements */
+#include "check/level_table.h"
+
+#include "analysis/survive/survive.h"
+#include "analysis/unknowns/uncertain_requirements.h"
+
+#define MOST_DOUBTED_REPLICAS 5000u
+
+/* ---- columns ---- */
+
+static bool has_shared_domains(const struct model *m)
+{
+	ARRAY_EACH(shared, m->shared, m->nshared)
+		if (!shared->is_external)
+			return true;
+	return false;
+}
+
+/* If there are too many levels, those without a requirement go first, and the widest of them. */
+static void choose_levels(struct level_table *t)
+{
+	const struct model *m = t->model;
+	CLEANUP(vec_release) VEC(uint8_t) levels = {0};
+	struct level_set required = {{false}};
+	size_t optional = MOST_LEVEL_COLUMNS;
+
+	for (uint32_t level = m->nlevels; level > 0; level--)
+		if (m->level_count[level])
+			vec_push(&levels, (uint8_t)level);
+	if (has_shared_domains(m))
+		vec_push(&levels, LEVEL_SHARED);
+	ARRAY_EACH(sv, m->services, m->nservices)
+		survive_levels(sv, &required);
+	VEC_EACH(level, &levels)
+		if (required.has[level_index(*level)] && optional)
+			optional--;
+	VEC_EACH(level, &levels) {
+		const bool is_required = required.has[level_index(*level)];
+
+		if (t->nlevels == MOST_LEVEL_COLUMNS || (!is_required && !optional))
+			continue;
+		optional -= !is_required;
+		t->levels[t->nlevels++] = *level;
+	}
+}
+
+void level_table_begin(struct level_table *ret, struct analysis *a,
+                       const struct requirement_results *results)
+{
+	*ret = (struct level_table){
+		.model = engine_model(analysis_engine(a)), .results = results, .search.a = a};
+	choose_levels(ret);
+}
+
+void level_table_release(struct level_table *t)
+{
+	vec_free(&t->rows);
+}
+
+/* ---- marks ---- */
+
+static bool is_single_failure(const struct survive_goal *goal, uint8_t level)
+{
+	const struct survive_term *term = goal->steps->terms;
+
+	return goal->nsteps == 1 && goal->steps->nterms == 1 && term->count == 1 &&
+	       term->level == level;
+}
+
+static bool requires_level(const struct service *sv, uint8_t level)
+{
+	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
+		if (is_single_failure(goal, level))
+			return true;
+	return false;
+}
+
+static bool exceeds(duration seen, const struct time_goal *goal)
+{
+	return duration_max(seen, goal->limit) != goal->limit;
+}
+
+/* `rpo` and `rto` belong to each required cell, but if they are missed, only to those at fault. */
+static bool belongs_to_cell(const struct service *sv, const struct requirement_result *r,
+                            uint8_t level, const struct level_harm *harm)
+{
+	const uint32_t first_time = sv->nspread + sv->nsurvive;
+
+	if (r->item < sv->nspread || r->item >= first_time + sv->rpo.set + sv->rto.set)
+		return false;
+	if (r->item < first_time)
+		return is_single_failure(&sv->survive[r->item - sv->nspread], level);
+	if (!requires_level(sv, level))
+		return false;
+	if (r->status != REQUIREMENT_MISSED)
+		return true;
+	if (r->item == first_time && sv->rpo.set)
+		return exceeds(harm->rpo, &sv->rpo);
+	return is_outage(harm->requests) || exceeds(harm->pause, &sv->rto);
+}
+
+static enum level_mark find_mark(const struct level_table *t, uint32_t service, uint8_t level,
+                                 const struct level_harm *harm)
+{
+	static const enum level_mark marks[REQUIREMENT_STATUSES] = {
+		[REQUIREMENT_MET] = LEVEL_MET,
+		[REQUIREMENT_IN_DOUBT] = LEVEL_IN_DOUBT,
+		[REQUIREMENT_MISSED] = LEVEL_MISSED};
+	enum level_mark worst = LEVEL_UNMARKED;
+
+	if (!t->results)
+		return worst;
+	for (uint32_t i = t->results->first[service]; i < t->results->first[service + 1]; i++) {
+		const struct requirement_result *r = &t->results->all.at[i];
+
+		if (belongs_to_cell(&t->model->services[service], r, level, harm))
+			worst = MAX(worst, marks[r->status]);
+	}
+	return worst;
+}
+
+bool is_marked_in_row(const struct level_table *t, const struct level_row *row,
+                      const struct requirement_result *r)
+{
+	for (unsigned i = 0; i < t->nlevels; i++)
+		if (belongs_to_cell(&t->model->services[row->service], r, t->levels[i],
+		                    &row->cells[i].harm))
+			return true;
+	return false;
+}
+
+const struct level_row *level_table_add_row(struct level_table *t, uint32_t service)
+{
+	struct level_row row = {.service = service};
+	struct level_harm harms[MOST_LEVEL_COLUMNS];
+
+	find_level_harms(&t->search, service, t->levels, t->nlevels, harms);
+	for (unsigned i = 0; i < t->nlevels; i++)
+		row.cells[i] = (struct level_cell){harms[i],
+		                                   .mark = find_mark(t, service, t->levels[i], &harms[i])};
+	vec_push(&t->rows, row);
+	return &t->rows.at[t->rows.len - 1];
+}
+
+/* ---- doubts ---- */
+
+static bool is_clearly_worse(const struct level_harm *read, const struct level_harm *stated)
+{
+	if (is_outage(stated->requests))
+		return false;
+	return read->requests > stated->requests || (read->data && !stated->data);
+}
+
+static void mark_doubt(const struct doubted_analysis *under, void *context)
+{
+	struct level_table *t = context;
+	struct harm_search search = {.a = under->read};
+
+	VEC_EACH(row, &t->rows) {
+		struct level_harm harms[MOST_LEVEL_COLUMNS];
+
+		if (!under->behind[row->service])
+			continue;
+		find_level_harms(&search, row->service, t->levels, t->nlevels, harms);
+		for (unsigned i = 0; i < t->nlevels; i++) {
+			struct level_cell *cell = &row->cells[i];
+
+			if (cell->mark != LEVEL_UNMARKED || !is_clearly_worse(&harms[i], &cell->harm))
+				continue;
+			cell->mark = LEVEL_IN_DOUBT;
+			cell->doubt = under->behind[row->service];
+		}
+	}
+}
+
+void level_table_mark_doubts(struct level_table *t)
+{
+	if (t->model->nreplicas > MOST_DOUBTED_REPLICAS)
+		return;
+	CLEANUP(free_pointer) bool *has_row = xcalloc(t->model->nservices + 1ul, sizeof(*has_row));
+
+	VEC_EACH(row, &t->rows)
+		has_row[row->service] = true;
+	analyze_under_doubts(t->search.a, has_row, mark_doubt, t);
+}
+
+/* ---- the order of rows ---- */
+
+/* Prefers the cause of a missed requirement to that of the narrowest failure. */
+static uint32_t awaited_service(const struct level_table *t, const struct level_row *row)
+{
+	uint32_t awaited = NO_SERVICE;
+
+	ARRAY_EACH(cell, row->cells, t->nlevels) {
+		if (cell->harm.requests != CONDITION_WAITS)
+			continue;
+		if (cell->mark == LEVEL_MISSED)
+			return cell->harm.waits_for;
+		if (awaited == NO_SERVICE)
+			awaited = cell->harm.waits_for;
+	}
+	return awaited;
+}
+
+/* A service in the forest of rows. Its links are services, or NO_SERVICE. */
+struct row_node {
+	struct level_row row;
+	bool has_row, is_child, is_placed;
+	uint32_t first_child, next_sibling;
+};
+
+static void link_rows(const struct level_table *t, struct row_node *nodes)
+{
+	VEC_EACH(row, &t->rows)
+		nodes[row->service] = (struct row_node){*row, .has_row = true, .first_child = NO_SERVICE,
+		                                        .next_sibling = NO_SERVICE};
+	for (size_t i = t->rows.len; i-- > 0;) {
+		const uint32_t service = t->rows.at[i].service;
+		const uint32_t parent = awaited_service(t, &t->rows.at[i]);
+
+		if (parent == NO_SERVICE || !nodes[parent].has_row)
+			continue;
+		nodes[service].is_child = true;
+		nodes[service].next_sibling = nodes[parent].first_child;
+		nodes[parent].first_child = service;
+	}
+}
+
+static void place_tree(struct level_table *t, struct row_node *nodes, uint32_t service,
+                       unsigned depth)
+{
+	struct row_node *node = &nodes[service];
+
+	if (node->is_placed || depth > UINT8_MAX)
+		return;
+	node->is_placed = true;
+	node->row.depth = (uint8_t)depth;
+	vec_push(&t->rows, node->row);
+	for (uint32_t child = node->first_child; child != NO_SERVICE; child = nodes[child].next_sibling)
+		place_tree(t, nodes, child, depth + 1);
+}
+
+void level_table_nest(struct level_table *t)
+{
+	CLEANUP(free_pointer)
+	struct row_node *nodes = xcalloc(t->model->nservices + 1ul, sizeof(*nodes));
+	CLEANUP(vec_release) VEC(uint32_t) order = {0};
+
+	link_rows(t, nodes);
+	VEC_EACH(row, &t->rows)
+		vec_push(&order, row->service);
+	vec_clear(&t->rows);
+	VEC_EACH(service, &order)
+		if (!nodes[*service].is_child)
+			place_tree(t, nodes, *service, 0);
+	VEC_EACH(service, &order) /* those that wait in a circle, or too deep down */
+		place_tree(t, nodes, *service, 0);
+}

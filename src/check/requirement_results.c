@@ -1,0 +1,80 @@
+/* requirement_results - records whether each requirement is met */
+#include "check/requirement_results.h"
+
+#include "check/check_p.h"
+#include "output/words/load_words.h"
+#include "output/words/phrases.h"
+#include "output/words/requirement_words.h"
+
+static void list_requirements(struct requirement_results *r, const struct model *m,
+                              uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+	const uint32_t n = requirements_of(m, service);
+
+	for (uint32_t item = 0; item < n + sv->nload_goals; item++)
+		vec_push(&r->all, (struct requirement_result){
+			.service = service, .item = item,
+			.is_implicit = item >= n && !sv->load_goals_pos.line});
+}
+
+void requirement_results_begin(struct requirement_results *ret, const struct model *m)
+{
+	*ret = (struct requirement_results){.first = NULL};
+	ret->first = arena_alloc(&ret->arena, (m->nservices + 1ul) * sizeof(*ret->first));
+	for (uint32_t service = 0; service < m->nservices; service++) {
+		if (!m->services[service].implied)
+			list_requirements(ret, m, service);
+		ret->first[service + 1] = (uint32_t)ret->all.len;
+	}
+}
+
+void requirement_results_release(struct requirement_results *r)
+{
+	vec_free(&r->all);
+	vec_free(&r->unseen);
+	arena_release(&r->arena);
+}
+
+void sb_add_checked_requirement(struct strbuf *sb, const struct model *m,
+                                const struct requirement_result *r)
+{
+	const uint32_t n = requirements_of(m, r->service);
+
+	if (r->item < n) {
+		sb_add_requirement(sb, m, (struct service_requirement){r->service, r->item},
+		                   REQUIREMENT_IN_TABLE, NO_PLACE);
+		return;
+	}
+	const struct load_goal *goal = &m->services[r->service].load_goals[r->item - n];
+	sb_add_phrase(sb, m, "survive {level %u} (load %u%%)", goal->level, load_percent(goal->most));
+}
+
+uint32_t load_item(const struct check *c, const struct load_goal *goal)
+{
+	return requirements_of(c->m, c->service) + (uint32_t)(goal - c->sv->load_goals);
+}
+
+void set_result(const struct check *c, uint32_t item, enum requirement_status status,
+                const char *reason, ...)
+{
+	if (!c->results || c->sv->implied)
+		return;
+	struct requirement_result *r = result_of(c->results, c->service, item);
+	struct strbuf text = {0};
+	va_list ap;
+
+	if (r->status >= status)
+		return;
+	va_start(ap, reason);
+	sb_vadd_phrase(&text, c->m, reason, &ap);
+	va_end(ap);
+	r->status = status;
+	r->reason = sb_to_arena(&text, &c->results->arena);
+}
+
+void doubt_survival(const struct check *c, const char *reason)
+{
+	for (uint32_t item = c->sv->nspread; item < requirements_of(c->m, c->service); item++)
+		set_result(c, item, REQUIREMENT_IN_DOUBT, "%s", reason);
+}

@@ -1,0 +1,231 @@
+/*
+ * root_cause - follows the dependencies that break a service to those that need a change
+ *
+ * The searches of analysis/survive/needs.h only return failures. These are taken again in a state,
+ * which knows why each shard stops.
+ */
+#include "analysis/reasons/reasons.h"
+#include "check/check_p.h"
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+
+enum { MAX_EXPLAINED_CAUSES = 8 };
+
+/* ---- the chain of dependencies ---- */
+
+static bool has_repair(const struct finding_text *w)
+{
+	VEC_EACH(round, &w->rounds)
+		if (round->is_after_repair)
+			return true;
+	return false;
+}
+
+/* Returns the state after the failures of a finding, in which only the current service counts. */
+static struct state *begin_trial(const struct check *c, const struct finding_text *w)
+{
+	struct action repair = action_on(VERB_REPAIR, NO_PLACE, NO_PLACE);
+	const struct state *start = analysis_start(c->a);
+	uint32_t begin = 0;
+
+	if (!*c->trial)
+		*c->trial = start ? state_clone(start) : state_new(c->engine);
+	state_follow(*c->trial, &c->service, !has_repair(w));
+	VEC_EACH(round, &w->rounds) {
+		if (round->is_after_repair)
+			state_step(*c->trial, &(struct step){&repair, 1}, NULL);
+		state_step_on(*c->trial, VERB_KILL, w->failed.at + begin, round->end - begin);
+		begin = round->end;
+	}
+	return *c->trial;
+}
+
+static void end_trial(const struct check *c)
+{
+	const struct state *start = analysis_start(c->a);
+
+	while (state_position(*c->trial) > (start ? state_position(start) : 0))
+		state_undo(*c->trial);
+}
+
+static uint32_t first_broken_shard(const struct state *s, const struct service *sv,
+                                   enum target target)
+{
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
+		if (!target_holds(target, state_outcome(s, g)))
+			return g;
+	return NO_SHARD;
+}
+
+/* A dependency with a broken shard may still provide enough. */
+static bool is_unavailable(const struct shard_why *why, uint32_t service)
+{
+	ARRAY_EACH(need, why->all_unmet, why->nunmet)
+		if (need->service == service)
+			return !need->met || need->stops_writes || need->stops_reads;
+	return why->more_unmet;
+}
+
+/* Returns whether such a dependency is a reason why the shard misses the target. */
+static bool is_passed_on(const struct service *sv, const struct need *need,
+                         const struct shard_why *why, enum target target)
+{
+	if (target == TARGET_DATA)
+		return need_is_storage(sv, need);
+	if (need->level)
+		return why->unserved;
+	if (need->mode == NEED_FREEZE)
+		return why->need_freezes && (why->frozen_stop || need->service == why->unmet.service);
+	if (need->mode == NEED_START || need->mode == NEED_NO_NEW_MEMBERS)
+		return false;
+	if (target == TARGET_WRITES)
+		return why->need_stops_writes;
+	return need->mode != NEED_READ_ONLY || need->service == why->unmet.service;
+}
+
+struct broken_service { uint32_t needed, service, shard; enum target target; };
+
+/* The services that are still to be explained, in a breadth-first search. */
+struct cause_search {
+	const struct state *state;
+	VEC(struct broken_service) queue;
+	bool *is_queued; /* [nservices] */
+};
+
+/* Queues the dependencies that are behind a cause. Returns whether there are any. */
+static bool follow_dependencies(struct cause_search *search, const struct root_cause *cause)
+{
+	const struct model *m = cause->why.model;
+	const struct service *sv = &m->services[cause->service];
+	bool any = false;
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds) {
+		const struct service *needed = &m->services[need->service];
+		struct broken_service next = {cause->needed, need->service, NO_SHARD, cause->target};
+
+		if (needed->implied || !is_passed_on(sv, need, &cause->why, cause->target))
+			continue;
+		if (next.target != TARGET_DATA && !is_unavailable(&cause->why, need->service))
+			continue;
+		if (next.target != TARGET_DATA)
+			next.target = analysis_target_needed(need, next.target);
+		if (next.target < TARGETS)
+			next.shard = first_broken_shard(search->state, needed, next.target);
+		if (next.shard == NO_SHARD)
+			continue;
+		any = true;
+		if (next.needed == NO_SERVICE)
+			next.needed = next.service;
+		if (!search->is_queued[next.service])
+			vec_push(&search->queue, next);
+		search->is_queued[next.service] = true;
+	}
+	return any;
+}
+
+void find_root_causes(const struct check *c, const struct finding_text *w, enum target target,
+                      root_cause_list *ret)
+{
+	struct cause_search search = {.state = begin_trial(c, w),
+	                              .is_queued = xcalloc(c->m->nservices, sizeof(bool))};
+	struct root_cause own = {.needed = NO_SERVICE, .service = c->service, .target = target,
+	                         .shard = first_broken_shard(search.state, c->sv, target)};
+
+	if (own.shard != NO_SHARD) {
+		state_why(search.state, own.shard, &own.why);
+		follow_dependencies(&search, &own);
+	}
+	for (size_t i = 0; i < search.queue.len; i++) {
+		const struct broken_service next = search.queue.at[i];
+		struct root_cause cause = {next.needed, next.service, next.shard, .target = next.target};
+
+		state_why(search.state, cause.shard, &cause.why);
+		const bool waits = follow_dependencies(&search, &cause);
+
+		if (!waits || lacks_own_quorum(&cause.why, cause.target))
+			vec_push(ret, cause);
+	}
+	if (!ret->len)
+		vec_push(ret, own);
+	end_trial(c);
+	free_all(search.queue.at, search.is_queued);
+}
+
+/* ---- reasons ---- */
+
+/* Returns whether a shard has one replica above the level that fails, as an outside service has. */
+static bool is_only_outlined(const struct check *c, const struct survive_goal *goal, uint32_t shard)
+{
+	const uint8_t level = widest_level(goal);
+
+	return level != LEVEL_SHARED && !c->sv->regional && shard_size(c->m, shard) == 1 &&
+	       c->m->domains[*shard_places(c->m, shard)].level < level;
+}
+
+/* Adds the reason of a dependency. */
+static void explain_dependency(const struct check *c, const struct survive_goal *goal,
+                               const struct root_cause *cause, struct finding_text *w)
+{
+	struct check root = *c;
+
+	select_service(&root, cause->service);
+	root.is_dependency = true;
+	vec_push(&w->causes,
+	         TEXT(&c->diags->arena, add_failure_reason, &root, w, &cause->why, cause->target));
+	if (!w->hint.len && cause->needed == cause->service &&
+	    is_only_outlined(&root, goal, cause->shard)) {
+		sb_add_phrase(&w->hint, c->m, "list where {service %u} runs, in more than one {kind %u}",
+		              cause->service, widest_level(goal));
+		sb_add_phrase(&w->alternative, c->m,
+		              "if {name %u} works without it, write 'needs: "
+		              "{{{service %u}: optional}'",
+		              c->sv->name, cause->service);
+	}
+}
+
+/* Returns the direct dependency that leads to a cause, or NO_SERVICE if the cause is one itself. */
+static uint32_t link_to(const struct root_cause *cause)
+{
+	return cause->needed == cause->service ? NO_SERVICE : cause->needed;
+}
+
+/* Adds a line that names the causes with the same link as `first`, unless it isn't the first. */
+static void name_causes(const struct check *c, const root_cause_list *causes,
+                        const struct root_cause *first, struct finding_text *w)
+{
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+	struct strbuf line = {0};
+
+	VEC_EACH(cause, causes) {
+		if (link_to(cause) != link_to(first))
+			continue;
+		if (cause < first)
+			return;
+		vec_push(&services, cause->service);
+	}
+	sb_add(&line, "it needs ");
+	if (link_to(first) != NO_SERVICE)
+		sb_add_phrase(&line, c->m, "{service %u}, which waits for ", first->needed);
+	sb_add_list_of(&line, c->m, services.at, services.len, services.len, sb_add_name_of_service);
+	vec_push(&w->causes, sb_to_arena(&line, &c->diags->arena));
+}
+
+void explain_root_causes(const struct check *c, const struct survive_goal *goal,
+                         const root_cause_list *causes, struct finding_text *w)
+{
+	CLEANUP(vec_release) VEC(struct fault_cause) all = {0};
+	const size_t explained = MIN(causes->len, MAX_EXPLAINED_CAUSES);
+
+	if (causes->at->needed == NO_SERVICE) {
+		add_failure_reason(&w->why, c, w, &causes->at->why, causes->at->target);
+		return;
+	}
+	VEC_EACH(cause, causes)
+		name_causes(c, causes, cause, w);
+	ARRAY_EACH(cause, causes->at, explained)
+		explain_dependency(c, goal, cause, w);
+	VEC_EACH(cause, causes)
+		vec_push(&all, (struct fault_cause){cause->service, cause->needed, cause->target});
+	w->fault->causes = ARENA_COPY(&c->diags->arena, &all);
+	w->fault->ncauses = (uint32_t)all.len;
+}

@@ -1,0 +1,558 @@
+/* rule_list - the table of rules, with the texts of `faultline explain` */
+#include <string.h>
+
+#include "base/ascii.h"
+#include "check/rule_list.h"
+
+const struct rule rules[] = {
+#include "check/file_rules.inc"
+	{"FL101", SEVERITY_ERROR, "too many replicas of a shard in one domain",
+     "A shard has more replicas in one domain than the service's 'spread' allows, and they all "
+     "fail together with that domain. Every role except backup counts. With the level 'shared', "
+     "the domains are shared ones, such as power feeds.",
+     "spread: {az: 1}\n"
+     "shards:\n"
+     "  orders-0: [us-east-1a/n1, us-east-1a/n2, us-east-1b/n1]   # two in us-east-1a",
+     "Move one of the replicas to a domain that has none of the shard (the finding names one), "
+     "or allow more per domain."},
+	{"FL102", SEVERITY_ERROR, "replicas of a shard are spread unevenly",
+     "'spread: even' allows at most ceil(replicas / domains) replicas of a shard in one domain. "
+     "Only domains inside the smallest domain that contains the whole shard are counted.",
+     "spread: {rack: even}", "Move replicas from the fullest domain to the emptiest."},
+	{"FL103", SEVERITY_ERROR, "a shard spans too few domains",
+     "The service's 'spread' requires each shard to span a minimum number of domains at this "
+     "level.",
+     "spread: {az: at least 3}",
+     "Move a replica to a domain that has none of the shard, or lower the requirement."},
+	{"FL201", SEVERITY_ERROR, "a service does not survive a required failure",
+     "The service must survive the failure listed in 'survive', but at least one such failure "
+     "makes a shard unavailable for writes or reads. The finding names the domains and the "
+     "reason.",
+     "survive: [az]\n"
+     "shards:\n"
+     "  orders-0: [a/n1, a/n2, b/n1]   # az a holds two of three votes",
+     "Move replicas out of the named domain, or add voting replicas or a witness elsewhere. If a "
+     "standby needs manual promotion, enable automatic failover or require only what stays "
+     "available."},
+	{"FL202", SEVERITY_ERROR, "acknowledged writes can be lost in a required failure",
+     "The service must keep its data in the failure listed in 'survive', but the failed domains "
+     "can hold the only copies of acknowledged writes. The failure is assumed to be permanent.",
+     "write: 1\n"
+     "survive: {data: [node]}   # a write acknowledged by one node is lost with it",
+     "Require more replicas to acknowledge writes ('ack', 'write', 'min_insync') or spread them "
+     "over more domains. Standbys and learners replicate asynchronously, so they can lack the "
+     "last writes."},
+	{"FL203", SEVERITY_ERROR, "a shard is already unavailable or unsafe",
+     "Even before any further failure, the shard can't serve writes or reads, or can lose "
+     "acknowledged data. A placement file starts with every domain up, while exports and "
+     "'--after' start from what is already down. The shard's failure tolerance is shown as "
+     "'broken', or -1 in JSON.",
+     "rebuild: 3\n"
+     "ack: 2   # a write acknowledged by two replicas can't be rebuilt from three",
+     "Compare 'write', 'read', 'ack' and 'rebuild' with the number of voting replicas. If "
+     "domains are down, 'faultline revive' shows which to bring back first."},
+	{"FL204", SEVERITY_ERROR, "a dependency does not survive a required failure",
+     "The service itself would stay available, but one of its dependencies ('needs') fails and "
+     "takes it down. A list, as in 'needs: [db]', passes on what fails: writes stop with writes, "
+     "and reads with reads. With 'down', everything stops when the dependency is unreadable; with "
+     "'read-only', writes stop when it accepts none; with 'freeze', a shard stops when its leader "
+     "is lost at the same time and can't be replaced.",
+     "app:\n"
+     "  needs: [db]\n"
+     "  survive: [az]\n"
+     "db:\n"
+     "  replicas: [a/n1, a/n2, b/n1]   # az a stops it",
+     "Make the dependency survive the same failure, or weaken it: 'down' needs the other service "
+     "only for reads, 'read-only' only for writes, and 'freeze', for services that only "
+     "coordinate this one, only to elect leaders."},
+	{"FL205", SEVERITY_ERROR, "a requirement that tests nothing",
+     "'survive' or 'spread' names a level that no replica of the service is at, or shared domains "
+     "that contain none of its replicas. No failure can break such a requirement, so it would "
+     "always pass. In a sum or a sequence, such as 'az + node', every part has to be able to "
+     "affect the service or one of its dependencies. The usual cause is a topology without "
+     "'levels' that skips one of the default levels [region, az, dc, rack, node]. Then a level "
+     "can also have the wrong domains, such as r1 at level dc and machines at level rack.",
+     "topology:\n"
+     "  eu: {eu-a: {r1: [h1]}}   # h1 is taken for a rack\n"
+     "services:\n"
+     "  cache: {survive: [node], replicas: [h1]}",
+     "Set 'levels' to the topology's levels (the finding prints the line), place the "
+     "replicas on domains at the level, or require a level that they are at."},
+	{"FL206", SEVERITY_WARNING, "a requirement that holds only for some clients",
+     "With a local quorum, such as Cassandra's LOCAL_QUORUM, each datacenter serves its own "
+     "clients. A required failure costs one datacenter its quorum. The other datacenters keep "
+     "running, but requests from that datacenter's clients fail.",
+     "ks:\n"
+     "  system: cassandra\n"
+     "  survive: [2 node]\n"
+     "  replicas: [a1, a2, a3, b1, b2, b3]   # without a1 and a2, their dc has no quorum",
+     "Add or spread replicas in each datacenter. If its clients switch to another one, ignore this "
+     "warning."},
+	{"FL301", SEVERITY_ERROR, "worst-case data loss exceeds the RPO target",
+     "In a failure listed in 'survive', a shard can lose more recent writes than 'rpo' allows.",
+     "rpo: 0s\n"
+     "lag: 1s\n"
+     "survive: {writes: [node]}   # an asynchronous standby takes over",
+     "Require an acknowledgement from a replica that survives the failure, or raise 'rpo'."},
+	{"FL302", SEVERITY_ERROR, "recovery takes longer than the RTO target",
+     "In a failure listed in 'survive', a shard takes longer than 'rto' to accept writes again, "
+     "or does not recover automatically.",
+     "rto: 30s\n"
+     "detect: 10s\n"
+     "elect: 5s\n"
+     "reroute: 60s",
+     "Shorten failure detection, reroute clients faster (for example with a shorter TTL), or "
+     "enable automatic failover."},
+	{"FL310", SEVERITY_ERROR, "replication traffic exceeds a link's bandwidth",
+     "With everything up, the combined replication traffic between two domains exceeds the "
+     "'bandwidth' of their link, so replicas fall behind or writes stall. Links without a "
+     "configured bandwidth are not checked. 'faultline traffic' shows the traffic of every link.",
+     "domains: {region: {bandwidth: 1Gbps}}   # 125 MB/s between two zones\n"
+     "services:\n"
+     "  orders: {traffic: 200MB/s, replicas: [us-east-1a/n1, us-east-1b/n1]}",
+     "Reduce the cross-link traffic of the named service (move its leader, use 'relay', or place "
+     "fewer replicas there), or use a faster link."},
+	{"FL311", SEVERITY_ERROR,
+     "replication traffic exceeds a link's bandwidth after a required failure",
+     "When a domain fails, leaders move and their replication traffic moves with them. After a "
+     "single failure at a level listed in 'survive', the traffic between two domains exceeds the "
+     "bandwidth of their link.",
+     "services:\n"
+     "  orders: {survive: [az], traffic: 80MB/s, shards: {o-0: [a/n1, b/n1, c/n1], o-1: [b/n1, "
+     "c/n1, a/n1]}}\n"
+     "# with 1 Gbps between zones: when a fails, b sends to c for both shards",
+     "Leave enough spare bandwidth on each link for failover traffic. 'faultline traffic' lists "
+     "the worst failure for each link."},
+	{"FL312", SEVERITY_WARNING, "domains fail faster than their data can be re-replicated",
+     "Domains at a level listed in 'survive' fail so often (their combined 'mtbf') that, on "
+     "average, the next one fails before the data of the previous one has been re-replicated. "
+     "Some shards are therefore always missing a replica.",
+     "size: 40TB\n"
+     "domains:\n"
+     "  node: {mtbf: 1y}        # with 4,000 nodes, one fails every two hours",
+     "Use smaller nodes, more bandwidth, or a system that re-replicates from many nodes in "
+     "parallel."},
+	{"FL313", SEVERITY_NOTE, "no room for the data of a failed domain",
+     "When a domain at a level listed in 'survive' fails, the system re-replicates its data, but "
+     "the remaining machines are too full to hold all of it. Some shards stay one replica short "
+     "until the domain is back. The check needs each machine's 'capacity'. In a large cluster, "
+     "only the domains with the most data are tried, and a note says so; a longer '--budget' "
+     "tries more.",
+     "domains:\n"
+     "  node: {capacity: 10TB, used: 8TB}   # the others can't take 8 TB",
+     "Add machines or disks, remove data, or keep machines emptier. 'faultline whatif FILE kill "
+     "DOMAIN then repair' shows how full the others get."},
+	{"FL314", SEVERITY_WARNING, "a machine is overloaded after a failure",
+     "When a domain at a level listed in 'survive' fails, its clients move to other machines, "
+     "and the busiest of those runs above capacity. The check needs each machine's load, from "
+     "'load' in the file or from --load. A machine's load belongs to the shards that it leads, "
+     "in equal parts, or by their 'load' or 'traffic'. Each part moves to the new leader. Without "
+     "leaders, or with 'replication_factor', the remaining machines of the shard share it. If "
+     "any voter may lead next ('next_leader: any'), each gets an equal part, and at least the "
+     "largest shard, and the load of a machine that leads nothing counts as reads that the other "
+     "copies share. The real load can be higher, because clients retry and new leaders start "
+     "with cold caches.",
+     "domains: {node: {load: 60%}}\n"
+     "services:\n"
+     "  orders: {system: kafka, survive: [node], shards: {o-0: [n1, n2, n3], o-1: [n2, n3, "
+     "n1]}}\n"
+     "# when n1 fails, n2 leads both: 120%",
+     "Spread each leader's followers over more machines; for Kafka, 'faultline suggest FILE "
+     "--leaders' may find a better replica order. Otherwise, add machines, or larger ones. To "
+     "accept a level, list only the others: 'survive: {load: [az]}'."},
+	{"FL401", SEVERITY_NOTE, "an even number of voters",
+     "An even number of voters tolerates no more failures than the next lower odd number. If the "
+     "extra voter holds data, it still adds a copy.",
+     "orders-0: [n1, n2, n3, n4]   # survives one failure, as three do",
+     "Add a voter to tolerate one more failure, or keep it as it is if you want the extra copy."},
+	{"FL402", SEVERITY_NOTE, "read and write quorums may not overlap",
+     "The replicas that serve a read may not include any replica that acknowledged the latest "
+     "write, so reads can be stale. Reported only for leaderless systems, because a leader has "
+     "every write, and not for a system's own quorums, which 'faultline systems NAME' describes.",
+     "leader: none\n"
+     "write: 1\n"
+     "read: 1",
+     "If reads must see every write, choose quorums with read + write > number of voting "
+     "replicas."},
+	{"FL403", SEVERITY_NOTE, "write quorums may not overlap",
+     "Two concurrent writes may be acknowledged by disjoint sets of replicas, so replicas can "
+     "diverge. Reported only for leaderless systems without fencing, because a leader or a single "
+     "writer orders the writes, and not for a system's own quorums.",
+     "leader: none\n"
+     "fencing: none\n"
+     "write: 1",
+     "If writes must not conflict, require a majority to acknowledge them."},
+	{"FL404", SEVERITY_ERROR, "a quorum that can never be reached",
+     "A quorum expression can't be satisfied even by all replicas of the shard, so the shard "
+     "never accepts writes or never serves reads. If the expression belongs to the fallback, the "
+     "fallback never activates.",
+     "write: 4\n"
+     "shards:\n"
+     "  g: [n1, n2, n3]",
+     "Lower the number in the expression, or add voting replicas."},
+	{"FL405", SEVERITY_NOTE, "two replicas of a shard on one node",
+     "Two replicas of one shard are on the same node. They fail together, so a single failure "
+     "removes two votes. Systems that place the replicas themselves, such as Kafka, refuse this.",
+     "g: [n1, n1, n2]", "Move one of them, or set 'spread: [node]' to make this an error."},
+	{"FL406", SEVERITY_NOTE, "a level with a single domain",
+     "The whole topology is inside a single domain at this level, so no placement can survive its "
+     "failure. Reported once for each level, and only if a 'survive' or 'spread' refers to it or "
+     "a wider one.",
+     "topology:\n"
+     "  us-east-1: …   # the only region\n"
+     "services:\n"
+     "  orders: {survive: [region], …}",
+     "If a single domain is intended, require a narrower level ('survive: [az]'); otherwise add "
+     "another domain at this level."},
+	{"FL407", SEVERITY_NOTE, "a shard that spans only two domains",
+     "A shard's voters are in only two domains, and losing one of them stops writes. With two "
+     "sites, a majority always depends on one of them; a third site is needed as a tiebreaker.",
+     "g: [a/n1, a/n2, b/n1]", "Place a voting replica or a witness in a third domain."},
+	{"FL408", SEVERITY_NOTE, "data that is safe only while every replica is in sync",
+     "With 'ack: insync', a write is stored on every in-sync replica. The data survives the "
+     "failure while all replicas are in sync, but not when only the minimum number required for a "
+     "write is in sync. Reported only if the system has a setting that prevents this.",
+     "ack: insync\n"
+     "write: 2   # of three: two failures are safe only while all three are in sync",
+     "Require more in-sync replicas for writes. For "
+     "Patroni, use 'system: postgres-patroni-sync' with 'synchronous_mode_strict: true'."},
+	{"FL409", SEVERITY_NOTE, "a replica placed above the level of a spread rule",
+     "A replica is placed on a wider domain than the level 'spread' refers to, so the rule can't "
+     "count it.",
+     "spread: {rack: 1}\n"
+     "shards:\n"
+     "  g: [rack-1, rack-2, us-east-1b]   # the last is an az",
+     "Place the replica on a specific rack."},
+	{"FL410", SEVERITY_NOTE, "an RPO or RTO target without a 'survive' requirement",
+     "'rpo' and 'rto' are checked for each failure listed in 'survive'. Without one they are not "
+     "checked.",
+     "rto: 30s", "Add 'survive: [node]', or the failure in which the target has to be met."},
+	{"FL411", SEVERITY_WARNING, "too many combinations of domains to check",
+     "The failure can affect too many combinations of domains to check them all. None of the "
+     "combinations checked breaks the service, but others might.",
+     "survive: [20 node]",
+     "Require fewer simultaneous failures. If the requirement has a repair, a longer '--budget' "
+     "checks more of them."},
+	{"FL412", SEVERITY_NOTE, "a failure that leaves only a distant quorum",
+     "The service survives the failure, but write latency rises at least tenfold because a "
+     "distant replica is now part of the quorum. Single failures at each level listed in "
+     "'survive' are checked, using the leader after failover and the round-trip times that "
+     "'faultline latency' uses ('rtt', 'links' or per-level defaults). Shards with more than 32 "
+     "replicas are skipped.",
+     "survive: [az]\n"
+     "shards:\n"
+     "  orders-0: [us-1a/n1, us-1b/n1, eu-1a/n1]   # without us-1b, every write crosses the ocean",
+     "Place one more voting replica close to the others, or run 'faultline latency FILE --after "
+     "\"kill …\"' to see whether the latency is acceptable."},
+	{"FL413", SEVERITY_NOTE, "an ignore comment that has no effect",
+     "An ignore comment is invalid: it has no reason, no code, an unknown code, or the code of a "
+     "file error (FL0xx), which can't be ignored. A comment after a value applies to its line, a "
+     "comment on its own line to the next line, and 'faultline:ignore-file' to the whole file.",
+     "survive: [az]   # faultline:ignore FL201      (no reason)",
+     "Use the form '# faultline:ignore FL201 -- third zone planned for May'. Separate several "
+     "codes with commas."},
+	{"FL414", SEVERITY_NOTE, "an unused ignore comment",
+     "An ignore comment matches no finding on its line. The finding was fixed or has moved.",
+     "# faultline:ignore FL401 -- the fourth is for maintenance\n"
+     "orders-0: [n1, n2, n3]",
+     "Remove the code, or move the comment to the line of the finding or the line above it."},
+	{"FL415", SEVERITY_NOTE, "a cheaper leader placement exists",
+     "The leader's replication traffic costs money by destination ('price'). Another replica "
+     "could lead for at least 10% less.",
+     "domains:\n"
+     "  root: {price: 0.02}\n"
+     "shards:\n"
+     "  g: [eu/n1, us/n1, us/n2]   # the leader sends everything across twice",
+     "List the named replica first, or configure the system to prefer it as leader. Check the "
+     "effect on latency with 'faultline latency'."},
+	{"FL416", SEVERITY_NOTE, "something was down when the cluster was exported",
+     "The file was imported while domains were down, and its scenario 'as-found' kills them. A "
+     "check of the file starts with everything up, but in that scenario shards lose writes, reads "
+     "or data.",
+     "scenarios:\n"
+     "  as-found:\n"
+     "    - kill broker-2 broker-3",
+     "Check the state of that time with 'faultline check FILE --after as-found', or the current "
+     "one with 'faultline watch'. Remove the scenario once it is history."},
+	{"FL417", SEVERITY_NOTE, "generated shards on machines of other services",
+     "'generate' places shards on all machines, unless 'in' names domains. Some of these "
+     "machines are listed only for other systems, so the real shards are probably not on them, "
+     "and the results would describe a different cluster.",
+     "topology: {a: [kafka-1, etcd-1], b: [kafka-2, etcd-2], c: [kafka-3, etcd-3]}\n"
+     "services:\n"
+     "  etcd: {system: etcd, replicas: [etcd-1, etcd-2, etcd-3]}\n"
+     "  orders: {system: kafka, shards: {generate: {count: 60, replicas: 3}}}   # also on etcd-1",
+     "Write 'in: [kafka-1, kafka-2, kafka-3]' in 'generate'. If the service uses all machines, "
+     "list all of them there, or the domains that contain them."},
+	{"FL418", SEVERITY_NOTE, "a dependency that is stronger than the system's own",
+     "'needs' names a dependency without a mode, so the service is taken to stop whenever the "
+     "dependency does. This system keeps working without its consensus store or controllers (see "
+     "'faultline systems NAME'), so the results are too pessimistic.",
+     "monitors: {system: raft, replicas: [m1, m2, m3]}\n"
+     "pool:\n"
+     "  system: ceph\n"
+     "  needs: [monitors]        # Ceph keeps running without its monitors",
+     "Write 'needs: {monitors: freeze}'."},
+	{"FL419", SEVERITY_NOTE, "a scenario with the name of an action",
+     "A scenario has the same name as an action, so in this file the word on its own runs the "
+     "scenario instead of the action.",
+     "scenarios:\n"
+     "  repair: [kill h1]        # 'whatif FILE repair' kills h1",
+     "Give the scenario another name."},
+	{"FL420", SEVERITY_NOTE, "a dependency is missing from the file",
+     "The system needs another service, for example to elect a leader. The file doesn't describe "
+     "that service, so the results assume that it never fails. If it runs on the same machines, "
+     "it may fail with them.",
+     "services:\n"
+     "  cache: {system: redis-sentinel, replicas: [r1, r2]}   # where are the sentinels?",
+     "Add the missing service with its machines, and name it in 'needs' with the mode that the "
+     "finding shows. Here, that is a service 'sentinels' with 'system: redis-sentinels', and "
+     "'needs: {sentinels: freeze}' in 'cache'. If it runs outside of your topology, add '# "
+     "faultline:ignore FL420 -- REASON'."},
+	{"FL421", SEVERITY_NOTE, "an app that needs no other service",
+     "No longer reported, because a file doesn't show whether an app uses a service that it doesn't "
+     "list. If it does, it stops with that service, although the results show it running.",
+     "services:\n"
+     "  web: {system: load-balancer, replicas: [w1, w2]}         # without 'needs: [db]'\n"
+     "  db: {system: primary-standby, replicas: [pg-1, pg-2]}",
+     "List what each app uses in 'needs'. Ignore comments for this code can be removed."},
+	{"FL422", SEVERITY_NOTE, "a requirement that depends on an unknown location",
+     "Domains under 'unknown' are treated as a separate location. They may really share a "
+     "location with other replicas of the shard, and losing that location would then break the "
+     "requirement.",
+     "topology: {eu-a: [b1], eu-b: [b2], unknown: [b3]}   # b3 may be in eu-a\n"
+     "services:\n"
+     "  db: {survive: [az], replicas: [b1, b2, b3]}",
+     "Move the domains to their real location in 'topology', or import again with '--topology FILE'."},
+	{"FL423", SEVERITY_NOTE, "a setting that doesn't change results",
+     "The setting has no effect, either because faultline doesn't model it and assumes its usual "
+     "value, or because the service's system has no such setting. This is also reported for a "
+     "delayed member without 'lag', and for 'rtt' on a shared domain: only topology domains, "
+     "levels and links have a round-trip time.",
+     "services:\n"
+     "  shop: {system: galera, replicas: [n1, n2, n3], pc.weight: 2}   # each member has one vote",
+     "Don't rely on results that depend on it. If fields of the service such as 'write' can describe "
+     "the behavior, set them. Then remove the setting, or add an ignore comment."},
+	{"FL424", SEVERITY_WARNING, "replicas on different levels that should be systems themselves",
+     "In this system, each replica consists of several members, such as the zones of a region. "
+     "These members are modeled only if all of the service's replicas are at the same level. "
+     "Otherwise a replica counts as up while any part of its domain is up, so results can be too "
+     "optimistic.",
+     "topology: {us: {us-a: [n1], us-b: [n2]}, eu: {eu-a: [n3]}}\n"
+     "services:\n"
+     "  files: {system: s3-crr, replicas: [us, n3]}   # a region and a machine",
+     "Place all replicas on domains of the same level, here 'us' and 'eu'."},
+	{"FL425", SEVERITY_WARNING, "a topology that is probably not what was meant",
+     "Each key in 'topology' is a domain, and its depth is its level. A heading such as 'azs' "
+     "puts the domains below it one level too deep. A domain whose contents are listed elsewhere "
+     "is empty. 'levels' begins with the widest level. If any of these is a mistake, the results "
+     "describe the wrong domains.",
+     "topology:\n"
+     "  us-east-1:\n"
+     "    azs:                           # counts as the only az\n"
+     "      us-east-1a: [n1, n2]",
+     "Apply the change in the fix. If the topology is right, add an ignore comment."},
+	{"FL426", SEVERITY_NOTE, "a list of all machines, each of which counts as a copy",
+     "The system places a few copies of its data on many machines, but 'replicas' lists more "
+     "machines than it usually has copies. Without 'replication_factor', each machine counts as "
+     "a copy, so the results are too optimistic.",
+     "orders: {system: kafka, replicas: [b1, b2, b3, b4, b5, b6]}   # survives the loss of 5 brokers?",
+     "Write how many copies there are: 'replication_factor: 3'. Or list the machines of each shard under "
+     "'shards'."},
+	{"FL427", SEVERITY_NOTE, "a replica on a zone instead of a machine",
+     "A replica on a zone is up while any machine in that zone is up. This is right for a "
+     "managed service, which keeps data in a whole zone. An etcd member or a database server "
+     "runs on one machine and fails with it, so for these the results are too optimistic.",
+     "topology: {a: [n1, n2], b: [n3, n4], c: [n5, n6]}\n"
+     "services:\n"
+     "  etcd: {system: etcd, replicas: [a, b, c]}   # on which machine of a?",
+     "List the machine of each replica. If the service really uses all machines there, choose a "
+     "system such as 'regional-service', or add an ignore comment."},
+	{"FL428", SEVERITY_NOTE, "a requirement that depends on how copies are spread",
+     "The system places the copies itself, and spreads them over racks or zones only if it is "
+     "configured to, for example with Kafka's 'broker.rack' or a Ceph CRUSH rule. Otherwise, all "
+     "copies of some data can end up in one place. The number in 'spread: {az: 3}' is the "
+     "maximum number of copies per zone, not the number of zones.",
+     "rbd: {system: ceph, replication_factor: 3, survive: [rack], replicas: ['osd-(1..9)']}",
+     "Write 'spread' as in the fix."},
+	{"FL429", SEVERITY_NOTE, "an assumption that is often wrong",
+     "This system can be set up in several ways, and the file doesn't say which one is used. The "
+     "results hold only for the setup named in the message.",
+     "vip: {system: active-passive, replicas: [lb-1, lb-2]}   # who promotes lb-2?",
+     "Write what the fix says, or add an ignore comment if the assumption is true."},
+	{"FL430", SEVERITY_WARNING, "a requirement that depends on an unconfirmed assumption",
+     "The placement meets the requirement as it is written, but it leaves something open, such as "
+     "where the sentinels run or how many copies there are. With the usual setup, or with what an "
+     "export suggests, the requirement is missed.",
+     "topology: {dc1: [r1, r2], dc2: [r3]}\n"
+     "services:\n"
+     "  cache: {system: redis-sentinel, survive: {writes: [dc]}, replicas: [r1, r2, r3]}",
+     "Resolve the unknown as the fix says. The requirement is then met, or it is an error."},
+	{"FL435", SEVERITY_NOTE, "a long pause without an 'rto'",
+     "The service survives a required failure, but its writes pause for more than five minutes. "
+     "'survive' accepts a pause of any length, as long as it ends automatically.",
+     "db: {system: raft, replicas: [a, b, c], detect: 15m, survive: [node]}",
+     "Set 'rto' to the longest pause that you accept."},
+	{"FL437", SEVERITY_WARNING, "the product doesn't support this placement",
+     "The product limits how many replicas vote, or keeps its voters in one region. The file goes "
+     "beyond that, so its results describe a system that doesn't exist.",
+     "topology: {us: [us-a], eu: [eu-a]}\n"
+     "services:\n"
+     "  db: {system: rds-multi-az, replicas: [us-a, {at: eu-a, role: voter}]}",
+     "Write the replicas' actual roles. A replica in another region is usually "
+     "asynchronous."},
+	{"FL450", SEVERITY_WARNING, "a baseline entry that matches no finding",
+     "The finding was fixed or has changed, or its file is gone. While the entry stays in the "
+     "baseline, the finding could come back unnoticed.",
+     "faultline-baseline: 1\n"
+     "findings:\n"
+     "  - file: k8s/deleted.yaml",
+     "Delete the entry, or run the check again with --write-baseline FILE."},
+	{"FL501", SEVERITY_ERROR, "a custom rule matched",
+     "The file defines custom rules as SQL queries, and every row returned is a finding with the "
+     "severity set in the rule. The finding starts with the rule's name. It is reported at the "
+     "shard or service given in the column 'grp' or 'service', or at the rule itself.",
+     "rules:\n"
+     "  no-leader-in-b:\n"
+     "    sql: \"SELECT grp, az FROM replicas WHERE leader AND az = '/us/b'\"\n"
+     "    message: \"it leads from {az}\"",
+     "See the message, which was written by the author of the rule."},
+	{"FL502", SEVERITY_ERROR, "a custom rule did not complete",
+     "A custom rule failed or exceeded a limit. All custom rules of a file share 500 million "
+     "SQLite steps, 5 s of CPU time and 256 MB (see --rules-time and --rules-memory), and each "
+     "rule may return 10,000 rows. Findings may be missing.",
+     "rules:\n"
+     "  all-pairs: {sql: \"SELECT 1 FROM shards a, shards b WHERE a.line > b.line\"}",
+     "Simplify the query: join on ids, or aggregate instead of listing rows."},
+	{"FL601", SEVERITY_ERROR, "a Kubernetes workload may not survive a failure",
+     "The scheduling rules of the workload permit a placement in which too few pods are left "
+     "when one zone fails, or one node if there are fewer than three zones. Preferred rules, "
+     "such as ScheduleAnyway, permit every placement. The finding describes a permitted "
+     "placement, and the event that causes it: full zones, drains, an update, or an autoscaler "
+     "that scales down. It also reports settings that leave no spare copy, such as a Kafka topic "
+     "whose min.insync.replicas equals its replicas.",
+     "topologySpreadConstraints:\n"
+     "- maxSkew: 1\n"
+     "  topologyKey: topology.kubernetes.io/zone\n"
+     "  whenUnsatisfiable: ScheduleAnyway",
+     "Apply the change in the fix, which was simulated. If the workload already runs with "
+     "two disks in one zone, first replace one of these members, or the new rule leaves it Pending. "
+     "Under an autoscaler, a descheduler can take the place of a higher minReplicas. If the workload "
+     "may stop, set the annotation 'faultline/survive: none'."},
+	{"FL602", SEVERITY_ERROR, "a disruption budget permits an outage",
+     "A PodDisruptionBudget lets drains evict so many pods at once that fewer are left than the "
+     "system needs. Percentages are rounded up, so that 50% of three pods are two. "
+     "Pods of Jobs and DaemonSets count toward minAvailable if the selector matches them.",
+     "kind: PodDisruptionBudget\n"
+     "spec:\n"
+     "  maxUnavailable: 2      # of three etcd members, which need two",
+     "Set 'maxUnavailable: 1'."},
+	{"FL603", SEVERITY_ERROR, "pods that may never start",
+     "The required rules of the workload, the size of the nodes or their ports exclude all nodes for "
+     "some of its pods, at least in one order in which pods can be placed. These pods stay pending. "
+     "So do pods whose StorageClass has no disks for their zone, or whose shared disk is elsewhere. "
+     "It is a warning if only the extra pod of a rolling update finds no node, or if the pods "
+     "have no data.",
+     "replicas: 5             # with three zones\n"
+     "affinity:\n"
+     "  podAntiAffinity:\n"
+     "    requiredDuringSchedulingIgnoredDuringExecution:\n"
+     "    - {topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: etcd}}}",
+     "Use fewer replicas, or a spread constraint, which permits several pods in a zone."},
+	{"FL604", SEVERITY_WARNING, "a selector that matches no pod",
+     "An anti-affinity term, a spread constraint or a disruption budget selects labels that the "
+     "pods don't have, so it has no effect. A spread constraint with an empty selector counts no "
+     "pod either. A manifest without a namespace is assumed to be in 'default'.",
+     "labelSelector: {matchLabels: {app: etcd}}   # the pods have app.kubernetes.io/name: etcd",
+     "Use the labels in 'template.metadata.labels'."},
+	{"FL605", SEVERITY_NOTE, "a workload that is only partly checked",
+     "Manifests don't show which pods have copies of the same data. Such a workload is checked by "
+     "the number of copies if that is known, and otherwise for the loss of all its pods. Custom "
+     "resources of unknown operators are not checked. Without the nodes of your cluster, rules for "
+     "their labels are assumed to permit all nodes. "
+     "Kustomize patches are skipped: resources without required keys, and files that a "
+     "kustomization lists as patches. If you name such a file, its complete workloads are checked. "
+     "Two files that define the same workload are for two clusters: one for each file if they share "
+     "a directory, and otherwise one for each directory. Autoscalers in a "
+     "directory without workloads apply to the nearest clusters, and budgets there are not checked. "
+     "A StatefulSet with an unknown image is assumed to need one pod. A resource with a variable "
+     "is checked with the value from Flux or the default, and not at all without either.",
+     "image: apache/kafka:4.0",
+     "Import the shards from the running cluster: see 'faultline import --how KIND'."},
+	{"FL606", SEVERITY_WARNING, "a disruption budget that blocks drains",
+     "No pod can ever be evicted, because the budget keeps all of them, or because several "
+     "budgets match the same pods. The same happens if maxUnavailable or a percentage also counts "
+     "a pod of a Job or a DaemonSet. Draining their nodes never finishes.",
+     "kind: PodDisruptionBudget\n"
+     "spec:\n"
+     "  maxUnavailable: 0",
+     "Keep one budget for these pods, and set 'maxUnavailable: 1'."},
+	{"FL607", SEVERITY_NOTE, "too little room for all pods after a failure",
+     "Some pods stay Pending after a zone or a node has failed, wherever the scheduler places "
+     "the others. Room is the capacity of the remaining nodes, minus the requests of their pods. "
+     "The finding says how many pods stay Pending at least, and which resource runs out.",
+     "$ kubectl get nodes,pods -A -o json > cluster.json\n"
+     "$ faultline check cluster.json",
+     "Add nodes. If the pods use less than they request, lower 'resources.requests'."},
+	{"FL608", SEVERITY_NOTE, "pods that wait because a failed domain still counts",
+     "The nodes of a failed zone stay listed, with a taint. A spread constraint ignores taints "
+     "by default, so it counts the zone with 0 pods. With 'maxSkew: 1', no other zone can then "
+     "take a second pod, even if it has free capacity. A constraint on nodes does the same when "
+     "a node fails. The other pods keep running, so this matters if they are too few for the "
+     "load. This code is also reported for pods that tolerate all taints, which stay on a failed "
+     "node or return to it.",
+     "topologySpreadConstraints:\n"
+     "- maxSkew: 1\n"
+     "  topologyKey: topology.kubernetes.io/zone\n"
+     "  whenUnsatisfiable: DoNotSchedule      # without 'nodeTaintsPolicy: Honor'",
+     "For pods without data, set 'nodeTaintsPolicy: Honor', and remove 'minDomains'. Members of "
+     "a quorum need the opposite: see FL609. Tolerate only the necessary taints."},
+	{"FL609", SEVERITY_NOTE, "a quorum that gathers while a zone is gone",
+     "A spread constraint only counts zones that have nodes. If all nodes of a zone are deleted, its "
+     "members restart in the other zones, and stay there when the zone returns. One zone then has "
+     "too many of them. With 'nodeTaintsPolicy: Honor', draining the zone is enough, so this is a "
+     "warning. Members with zonal disks wait for their zone anyway.",
+     "topologySpreadConstraints:\n"
+     "- maxSkew: 1\n"
+     "  topologyKey: topology.kubernetes.io/zone\n"
+     "  whenUnsatisfiable: DoNotSchedule      # without 'minDomains'",
+     "Set 'minDomains: 3', so that the members wait for their zone."},
+	{"FL610", SEVERITY_NOTE, "a quorum without a disruption budget",
+     "Without a PodDisruptionBudget, a drain doesn't wait until an evicted member is ready again. "
+     "An upgrade of the nodes can then stop several members at once.",
+     "kind: StatefulSet        # of three etcd members, and no budget matches its pods",
+     "Add a PodDisruptionBudget with 'maxUnavailable: 1'. If there is one in another file, check "
+     "both files together."},
+	{"FL611", SEVERITY_WARNING, "an overlay that is not built",
+     "Kustomize failed, or it wasn't run because the overlay uses a URL, a plugin or Helm. What the "
+     "overlay deploys is not checked. This is a note if none of its files has a workload. "
+     "Ignoring FL605 also ignores this code.",
+     "kind: Kustomization\n"
+     "resources: [etcd.yaml, https://example.org/operator.yaml]",
+     "Fix the overlay. If you trust what it uses, run 'kustomize build DIR | faultline check -'."},
+	{0},
+};
+
+/* Returns 201 for "FL201" in any case, or -1 if it isn't a code. */
+static int number_of(const char *code)
+{
+	if (ascii_ncasecmp(code, "FL", 2) || strspn(code + 2, "0123456789") != 3 || code[5])
+		return -1;
+	return (code[2] - '0') * 100 + (code[3] - '0') * 10 + (code[4] - '0');
+}
+
+const struct rule *rule_by_code(const char *code)
+{
+	size_t low = 0, high = sizeof(rules) / sizeof(*rules) - 1;
+	int wanted = number_of(code);
+
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+
+		if (number_of(rules[middle].code) < wanted)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return rules[low].code && number_of(rules[low].code) == wanted ? &rules[low] : NULL;
+}

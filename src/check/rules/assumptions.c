@@ -1,0 +1,240 @@
+/* assumptions - checks what a file says or omits about dependencies, and what systems assume */
+#include <string.h>
+
+#include "analysis/spread.h"
+#include "base/messages.h"
+#include "check/check_p.h"
+#include "model/assumed_setting.h"
+#include "model/unknowns.h"
+#include "output/words/phrases.h"
+#include "output/words/unknown_words.h"
+
+static const char *const without_dependency[NEED_MODES] = {
+	[NEED_READ_ONLY] = "it only stops accepting writes",
+	[NEED_FREEZE] = "it keeps running, and only can't replace a failed leader or member",
+	[NEED_START] = "it keeps running, and only can't start again",
+	[NEED_NO_NEW_MEMBERS] = "it keeps running, and only can't add members",
+};
+
+void evaluate_need_modes(const struct check *c)
+{
+	ARRAY_EACH(need, c->sv->needs, c->sv->nneeds) {
+		if (need->advised == need->mode)
+			continue;
+		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+		sb_add_phrase(&w.message, c->m, "'{name %u}' counts as down without '{service %u}'",
+		              c->sv->name, need->service);
+		sb_add(&w.why, need->is_plain ? "a dependency without a mode stops the service" :
+		                                "the mode 'pass' stops the service");
+		if (without_dependency[need->advised])
+			sb_addf(&w.further_why, "in reality, %s", without_dependency[need->advised]);
+		sb_add_phrase(&w.hint, c->m, "write 'needs: {{{service %u}: %s}'", need->service,
+		              need_mode_names[need->advised]);
+		diag_identity(c->diags, report_text(c, "FL418", need->pos, NULL, &w),
+		              ID_STRONGER_DEPENDENCY);
+	}
+}
+
+static uint32_t service_number(const struct check *c)
+{
+	return (uint32_t)(c->sv - c->m->services);
+}
+
+/* Returns NULL if there is none. Exports have no key to add: their answers name the doubt. */
+static const struct doubt *first_missing_need(const struct check *c)
+{
+	DOUBTS_EACH(d, c->m, service_number(c))
+		if (d->reading == READING_SERVICE && !d->is_of_exports)
+			return d;
+	return NULL;
+}
+
+/* Reports the first one. What it needs itself can be missing, too, but is only known then. */
+void evaluate_missing_needs(const struct check *c)
+{
+	const struct doubt *p = first_missing_need(c);
+
+	if (!p)
+		return;
+	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+	const char *lack = p->need.service != NO_SERVICE ? "but has no 'needs' for them" :
+	                                                   "which the file lacks";
+	sb_add_phrase(&w.message, c->m, "a dependency of '{name %u}' is not checked", c->sv->name);
+	sb_add_phrase(&w.why, NULL, "it depends on {text %s}, %s", p->assumes, lack);
+	if (c->sv->by_settings)
+		sb_addf(&w.further_why, "with these settings, its system is '%s'", c->sv->sem.system);
+	sb_add(&w.hint, p->fix);
+	identify(c, &w, "'{name %u}' rests on {text %s}, %s", c->sv->name, p->assumes, lack);
+	sb_add_phrase(&w.assumption, c->m, "{name %u} always has {text %s}", c->sv->name, p->assumes);
+	report_text(c, "FL420", c->sv->pos, NULL, &w);
+}
+
+/* Returns whether two services have the same system and dependencies, as shards of a cluster do. */
+static bool are_of_one_cluster(const struct service *a, const struct service *b)
+{
+	if (!a->nneeds || a->nneeds != b->nneeds || !a->sem.system || !b->sem.system ||
+	    strcmp(a->sem.system, b->sem.system) != 0)
+		return false;
+	for (uint32_t i = 0; i < a->nneeds; i++)
+		if (a->needs[i].service != b->needs[i].service)
+			return false;
+	return true;
+}
+
+/* Returns whether an earlier service of the same cluster has the same assumption. */
+static bool is_reported_for_cluster(const struct check *c, const struct doubt *d)
+{
+	for (const struct doubt *other = c->m->doubts; other->service < d->service; other++)
+		if (other->reading == d->reading &&
+		    are_of_one_cluster(&c->m->services[other->service], c->sv) &&
+		    !strcmp(other->fix, d->fix) && !strcmp(other->assumes, d->assumes))
+			return true;
+	return false;
+}
+
+/* Returns whether a doubt is about a key of the service's system that the file doesn't set. */
+static bool is_about_unset_key(const struct check *c, const struct doubt *d)
+{
+	return d->reading == READING_STATED && d->need.service == NO_SERVICE && !c->sv->without_system;
+}
+
+void evaluate_assumptions(const struct check *c)
+{
+	DOUBTS_EACH(d, c->m, service_number(c)) {
+		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+		bool is_about_copies = d->reading == READING_COPIES;
+
+		if (!is_about_copies && (!is_about_unset_key(c, d) || is_reported_for_cluster(c, d)))
+			continue;
+		sb_add_phrase(&w.message, c->m, is_about_copies ?
+		              "the file doesn't say how many copies '{name %u}' keeps" :
+		              "the file doesn't say how '{name %u}' is set up", c->sv->name);
+		sb_add_phrase(&w.why, NULL, "results assume {text %s}", d->assumes);
+		sb_add_doubt_fix(&w.hint, c->m, d);
+		identify(c, &w, "'{name %u}' rests on {text %s}", c->sv->name, d->assumes);
+		sb_add_phrase(&w.assumption, c->m, "{name %u} has {text %s}", c->sv->name, d->assumes);
+		report_text(c, is_about_copies ? "FL426" : "FL429", c->sv->pos, NULL, &w);
+	}
+}
+
+/* Suggests `spread` for copies that are spread over a level, and for those that aren't. */
+static void hint_spread(const struct check *c, uint8_t level, uint32_t most, struct finding_text *w)
+{
+	const char *system = c->sv->sem.system ? c->sv->sem.system : "it";
+
+	sb_add_phrase(&w->hint, c->m, most > 1 ?
+	              "if {text %s} knows where its machines are, write 'spread: {{{level %u}: %u}'" :
+	              "if {text %s} knows where its machines are, write 'spread: {level %u}'", system, level,
+	              most);
+	sb_add_phrase(&w->alternative, c->m, "if not, write 'spread: {{{level %u}: 1}'",
+	              c->m->domains[*shard_places(c->m, c->sv->first_shard)].level);
+}
+
+/* Reports a `spread` that allows all copies in one domain. Its number may mean that of domains. */
+static void report_useless_spread(const struct check *c)
+{
+	const struct copies *copies = &c->sv->sem.copies;
+
+	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread) {
+		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+
+		if (goal->kind != SPREAD_AT_MOST || goal->level == LEVEL_SHARED || copies->n < 2 ||
+		    goal->level <= copies->within || goal->count < copies->n)
+			continue;
+		uint32_t domains =
+			spread_fullest_domain(class_of(c, c->sv->first_shard), goal->level).distinct;
+		if (domains < 2)
+			continue;
+		sb_add_phrase(&w.message, c->m, "'spread: {{{level %u}: %u}' allows all %u copies of "
+		              "'{name %u}' in one {level %u}", goal->level, goal->count, copies->n,
+		              c->sv->name, goal->level);
+		hint_spread(c, goal->level, (copies->all + domains - 1) / domains, &w);
+		sb_add_phrase(&w.why, c->m, "the number is the most copies in one {kind %u}", goal->level);
+		report_text(c, "FL428", goal->pos, NULL, &w);
+	}
+}
+
+/* Systems only spread copies over levels that their configuration names. */
+void evaluate_assumed_spread(const struct check *c)
+{
+	const struct copies *copies = &c->sv->sem.copies;
+	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+	const struct copy_limit *limit = NULL;
+
+	report_useless_spread(c);
+	for (uint8_t i = 0; i < copies->nlimits; i++)
+		ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive)
+			if (widest_level(goal) <= copies->limits[i].level)
+				limit = &copies->limits[i];
+	if (!limit || c->sv->nspread || (copies->ensured && limit->level >= copies->ensured))
+		return;
+	sb_add_phrase(&w.message, c->m, "the file doesn't say how '{name %u}' spreads its copies",
+	              c->sv->name);
+	sb_add_phrase(&w.why, c->m, "it meets 'survive' only if no {level %u} has more than "
+	              "{count %u|copy|copies}", limit->level, limit->most);
+	hint_spread(c, limit->level, limit->most, &w);
+	identify(c, &w, ID_ASSUMED_SPREAD, c->sv->name, limit->level, limit->most);
+	sb_add_phrase(&w.assumption, c->m, "{name %u} keeps at most {count %u|copy|copies} in each "
+	              "{kind %u}", c->sv->name, limit->most, limit->level);
+	report_text(c, "FL428", c->sv->pos, NULL, &w);
+}
+
+void evaluate_unused_settings(const struct check *c)
+{
+	DOUBTS_EACH(d, c->m, service_number(c)) {
+		const struct assumed_setting *a = d->setting;
+		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+
+		if (!a || !a->ignored)
+			continue;
+		sb_add_phrase(&w.message, c->m, "'{text %s}' of '{name %u}' doesn't change results", a->set_by,
+		              c->sv->name);
+		if (a->nexpect) {
+			sb_add(&w.why, "they are always those for ");
+			sb_add_expected_setting(&w.why, a->expect[0]);
+			sb_add(&w.hint, "describe its effect with fields such as 'write', and remove it");
+		} else {
+			sb_add_phrase(&w.why, NULL, "the system '{text %s}' doesn't use it", c->sv->sem.system);
+			sb_add(&w.hint, "remove it");
+		}
+		sb_add(&w.further_why, a->effect ? a->effect : "");
+		diag_identity(c->diags, report_text(c, "FL423", a->ignored_pos, NULL, &w),
+		              ID_UNUSED_SETTING, a->set_by);
+	}
+}
+
+/* Reports replicas that are systems themselves, but not in the results. */
+void evaluate_nesting(const struct check *c)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+
+	if (!c->sv->ignores_replica_system)
+		return;
+	sb_add_phrase(&w.message, c->m, "the replicas of '{name %u}' are on different levels", c->sv->name);
+	sb_add(&w.why, "each counts as a single machine, so results can be too optimistic");
+	doubt_survival(c, "replicas on different levels");
+	sb_add(&w.hint, "place all of them on domains of the same level");
+	diag_identity(c->diags, report_text(c, "FL424", c->sv->pos, NULL, &w), ID_MIXED_LEVELS);
+}
+
+/* Reports round-trip times of shared domains, where the file format accepts them. */
+void evaluate_shared_rtt(const struct check *c)
+{
+	const struct model *m = c->m;
+
+	for (uint32_t i = 0; i < m->nshared; i++) {
+		const struct shared *s = &m->shared[i];
+		struct src_pos before = i ? m->shared[i - 1].pos : (struct src_pos){0};
+		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+
+		/* a range of names is one entry of the file */
+		if (s->attributes.rtt == DURATION_NONE ||
+		    (s->pos.file == before.file && s->pos.line == before.line && s->pos.col == before.col))
+			continue;
+		sb_add_phrase(&w.message, m, "shared domain '{name %u}' sets 'rtt', which has no effect",
+		              s->name);
+		sb_add(&w.hint, "set it under 'domains', for a level or a topology domain");
+		sb_add(&w.alternative, "set it under 'links', between two domains");
+		diag_identity(c->diags, report_text(c, "FL423", s->pos, NULL, &w), ID_SHARED_RTT);
+	}
+}

@@ -1,0 +1,489 @@
+/* pitfalls - checks for placements and settings that are valid but often mistakes, FL4xx */
+#include <string.h>
+
+#include "analysis/survive/survive.h"
+#include "base/messages.h"
+#include "check/check_p.h"
+#include "model/level_names.h"
+#include "model/names.h"
+#include "output/words/phrases.h"
+#include "output/words/setting_words.h"
+
+/* Returns the number of votes if the expression is one count over the whole shard, else 0. */
+static uint32_t single_count_votes(const struct expr *e, uint32_t n)
+{
+	return e->nterms == 1 && e->terms[0].scope == SCOPE_WHOLE ? term_votes(&e->terms[0], n) : 0;
+}
+
+/* ---- expressions that can't be satisfied ---- */
+
+static int any_impossible_expression(const struct check *c, const struct placement_class *f)
+{
+	return impossible_expression(c, f, EXPR_WRITE,
+	                             c->sv->sem.has_fallback ? EVALUATED_EXPRS : EXPR_FALLBACK_WRITE);
+}
+
+static bool has_impossible(const struct check *c, uint32_t class)
+{
+	return any_impossible_expression(c, analysis_placement_class(c->a, class)) >= 0;
+}
+
+/* Returns the number of replicas that count for an expression. */
+static uint32_t count_answering(const struct placement_class *f, int e)
+{
+	uint32_t n = 0;
+
+	if (f->copies)
+		return f->copies;
+	for (uint16_t i = 0; i < f->n; i++)
+		n += is_ack(e) ? role_info[f->roles[i]].acknowledges : role_info[f->roles[i]].votes;
+	return n;
+}
+
+static void describe_impossible(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct placement_class *fp = class_of(c, shard);
+	int e = any_impossible_expression(c, fp);
+	const struct quorums *q = quorums_with(c, fp, e);
+	const struct {
+		const char *name;
+		const struct expr *expr;
+		enum quorum_field field, fallback;
+	} all[] =
+		{
+			[EXPR_WRITE] = {"write", &q->write, QUORUM_WRITE, QUORUM_FALLBACK_WRITE},
+			[EXPR_READ] = {"read", &q->read, QUORUM_READ, QUORUM_FALLBACK_READ},
+			[EXPR_ACK] = {"ack", &q->ack, QUORUM_ACK, QUORUM_FALLBACK_ACK},
+		},
+	  *is = &all[e % EXPR_FALLBACK_WRITE];
+	bool fallback = e >= EXPR_FALLBACK_WRITE;
+	CLEANUP(sb_release) struct strbuf setting = {0};
+	const uint32_t voters = count_voters(fp);
+
+	identify(c, ret, ID_IMPOSSIBLE_QUORUM, shard, fallback ? "its fallback's " : "", is->name,
+	         is->expr->text, voters, voters == 1 ? "" : "s");
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' can never satisfy %s'%s: {text %s}'", shard,
+	              fallback ? "its fallback's " : "", is->name, is->expr->text);
+	sb_add_phrase(&ret->why, NULL, "it has {count %u|voting replica|voting replicas}", voters);
+	sb_add_setting_name(&setting, c->sv, fallback ? is->fallback : is->field);
+	sb_add_phrase(&ret->hint, NULL,
+	              "lower %s so that {count %u|voting replica is|voting replicas are} "
+	              "enough",
+	              sb_text(&setting), count_answering(fp, e));
+	sb_add(&ret->alternative, "list the missing replicas");
+	set_fault(c, ret, AILMENT_OUTAGE, NULL);
+}
+
+/* ---- an even number of voters ---- */
+
+/*
+ * Returns whether several domains of a level have the same number of voting replicas, at least two.
+ */
+static bool has_equal_sets(const struct placement_class *f, uint8_t level)
+{
+	uint32_t parts = 0, most = 0, least = UINT32_MAX;
+
+	for (uint16_t i = 0; i < f->n; i++) {
+		uint32_t n = 0;
+
+		for (uint16_t j = 0; j < f->n; j++)
+			n += role_info[f->roles[j]].votes && first_in_domain(f, level, j) == i;
+		if (!n)
+			continue;
+		parts++;
+		most = n > most ? n : most;
+		least = n < least ? n : least;
+	}
+	return parts > 1 && most == least && most > 1;
+}
+
+/*
+ * Without a leader, each site can have a full set of replicas on purpose, to serve local requests.
+ */
+static bool has_local_quorums(const struct check *c, const struct placement_class *f)
+{
+	for (uint8_t level = 1; level < c->m->nlevels && !c->sv->sem.has_leader; level++)
+		if (has_equal_sets(f, level))
+			return true;
+	return false;
+}
+
+/*
+ * Excludes erasure coding, where the number of replicas follows from the parity. If failed replicas
+ * lose their votes, an even number tolerates one more consecutive failure.
+ */
+static bool has_even_voters(const struct check *c, uint32_t class)
+{
+	const struct placement_class *fp = analysis_placement_class(c->a, class);
+	const struct semantics *sem = placement_class_semantics(c->m, fp);
+	const struct expr *write = &sem->quorums.write;
+	uint32_t n = count_voters(fp);
+
+	return n > 0 && n % 2 == 0 && write->nterms == 1 && write->terms[0].scope == SCOPE_WHOLE &&
+	       write->terms[0].count == COUNT_MAJORITY && sem->min_fragments <= 1 &&
+	       !(counts_current_members(sem) && n > 2 && sem->floor < n) && !has_local_quorums(c, fp);
+}
+
+static void describe_even(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const uint32_t n = count_voters(class_of(c, shard));
+
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has an even number of voters", shard);
+	sb_addf(&ret->why, "%u voters tolerate no more failures than %u", n, n - 1);
+	if (c->sv->without_system) {
+		sb_add(&ret->further_why, "it has no 'system', so it counts as a Raft group");
+		sb_add(&ret->hint, "set 'system: stateless' for an app, or 'system: keepalived' for a "
+		                   "shared address");
+	} else {
+		set_fault(c, ret, AILMENT_LAYOUT, NULL);
+	}
+	identify(c, ret, ID_EVEN_VOTERS, shard, n, n, n - 1);
+}
+
+/* ---- quorums that don't overlap ---- */
+
+/* limit for trying all sets of voters; larger shards compare only plain counts */
+#define MAX_VOTERS_FOR_SETS 14
+
+/*
+ * Returns whether two separate sets of replicas can satisfy the expressions. It is enough to try
+ * each set with its complement, because more replicas never satisfy less.
+ */
+static bool disjoint_sets(const struct check *c, const struct placement_class *f,
+                          enum evaluated_expr one, enum evaluated_expr other)
+{
+	uint8_t in[MAX_REPLICAS], out[MAX_REPLICAS];
+	uint16_t voter[MAX_VOTERS_FOR_SETS];
+	uint32_t n = 0;
+
+	for (uint16_t i = 0; i < (f->copies ? f->copies : f->n); i++)
+		if (role_info[f->roles[i]].votes)
+			voter[n++] = i;
+	for (uint32_t set = 0; set < 1u << n; set++) {
+		memset(in, 0, f->n);
+		memset(out, 0, f->n);
+		for (uint32_t i = 0; i < n; i++)
+			(set >> i & 1 ? in : out)[voter[i]] = 1;
+		if (evaluate_expression(c->engine, f->first_shard, one, in) != ANSWER_NO &&
+		    evaluate_expression(c->engine, f->first_shard, other, out) != ANSWER_NO)
+			return true;
+	}
+	return false;
+}
+
+static const struct expr *expr_of(const struct check *c, const struct placement_class *f,
+                                  enum evaluated_expr e)
+{
+	const struct quorums *q = &placement_class_semantics(c->m, f)->quorums;
+
+	return e == EXPR_READ                           ? &q->read :
+	       e == EXPR_ACK && q->ack_rule == ACK_EXPR ? &q->ack :
+	                                                  &q->write;
+}
+
+/*
+ * Returns whether the quorums are those of the system, such as a multi-master, which reads from the
+ * replicas that it writes to. What that means is in its description, and no advice about the file.
+ */
+static bool has_quorums_of_system(const struct check *c, const struct placement_class *f)
+{
+	const struct src_pos *set = &c->sv->quorum_pos, *name = &c->sv->pos;
+	const char *write = expr_of(c, f, EXPR_WRITE)->text;
+
+	return set->line == name->line && set->col == name->col &&
+	       !strcmp(expr_of(c, f, EXPR_READ)->text, write) &&
+	       !strcmp(expr_of(c, f, EXPR_ACK)->text, write);
+}
+
+/*
+ * Returns whether two quorums may not overlap. That is only a problem without a leader, which has
+ * every write and orders them. Erasure coding is excluded because its reads need several replicas
+ * anyway.
+ */
+static bool may_not_overlap(const struct check *c, uint32_t class, enum evaluated_expr one,
+                            enum evaluated_expr other)
+{
+	const struct placement_class *f = analysis_placement_class(c->a, class);
+	const struct semantics *sem = placement_class_semantics(c->m, f);
+	uint32_t n = count_voters(f), a = single_count_votes(expr_of(c, f, one), n),
+			 b = single_count_votes(expr_of(c, f, other), n);
+
+	if (sem->has_leader || sem->quorums.ack_rule != ACK_EXPR || sem->min_fragments != 1 ||
+	    has_impossible_expression(c, class) || has_quorums_of_system(c, f))
+		return false;
+	if (a && b)
+		return a + b <= n;
+	return n <= MAX_VOTERS_FOR_SETS && disjoint_sets(c, f, one, other);
+}
+
+static bool reads_may_miss_writes(const struct check *c, uint32_t class)
+{
+	return may_not_overlap(c, class, EXPR_READ, EXPR_ACK);
+}
+
+static bool writes_may_conflict(const struct check *c, uint32_t class)
+{
+	/* with fencing, there is only one writer */
+	return c->sv->sem.fencing == FENCING_NONE && may_not_overlap(c, class, EXPR_ACK, EXPR_ACK);
+}
+
+static void describe_missed_reads(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const char *read = expr_of(c, class_of(c, shard), EXPR_READ)->text;
+	const char *ack = expr_of(c, class_of(c, shard), EXPR_ACK)->text;
+
+	sb_add_phrase(&ret->message, c->m, "reads of '{shard %u}' can miss the latest write", shard);
+	sb_add_phrase(&ret->why, NULL,
+	              "the quorums for reads ({text %s}) and writes ({text %s}) may not "
+	              "overlap",
+	              read, ack);
+	set_fault(c, ret, AILMENT_OVERLAP, NULL);
+	identify(c, ret, ID_READ_MISSES_WRITE, shard, read, ack);
+}
+
+static void describe_missed_writes(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const char *ack = expr_of(c, class_of(c, shard), EXPR_ACK)->text;
+
+	sb_add_phrase(&ret->message, c->m, "concurrent writes to '{shard %u}' can conflict", shard);
+	sb_add_phrase(&ret->why, NULL, "the quorums of two writes ({text %s}) may not overlap", ack);
+	set_fault(c, ret, AILMENT_OVERLAP, NULL);
+	identify(c, ret, ID_WRITES_MISS_EACH_OTHER, shard, ack);
+}
+
+/* ---- two replicas on one domain ---- */
+
+static bool find_shared_domain(const struct placement_class *f, const struct model *m,
+                               uint16_t *ret_i, uint16_t *ret_j)
+{
+	const uint8_t machines = lowest_level(m);
+
+	for (uint16_t i = 0; i < f->n; i++) {
+		const uint16_t first = first_in_domain(f, machines, i);
+
+		if (first == i || first == IN_NO_DOMAIN)
+			continue;
+		*ret_i = first;
+		*ret_j = i;
+		return true;
+	}
+	return false;
+}
+
+static bool has_two_on_one_domain(const struct check *c, uint32_t class)
+{
+	uint16_t i, j;
+
+	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread)
+		if (goal->kind == SPREAD_AT_MOST && goal->count == 1)
+			return false; /* the requirement reports it */
+	return find_shared_domain(analysis_placement_class(c->a, class), c->m, &i, &j);
+}
+
+static void describe_two_on_one_domain(const struct check *c, uint32_t shard,
+                                       struct finding_text *ret)
+{
+	uint16_t i = 0, j = 0;
+
+	find_shared_domain(class_of(c, shard), c->m, &i, &j);
+	ret->domains = arena_copy(&c->diags->arena, &shard_places(c->m, shard)[i], sizeof(place_id));
+	ret->ndomains = 1;
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has two replicas on {domain %u}", shard,
+	              *ret->domains);
+	sb_add(&ret->why, "they fail together");
+	set_fault(c, ret, AILMENT_LAYOUT, NULL);
+	identify(c, ret, ID_TWO_REPLICAS_ON, shard);
+	identify_places(c, ret, ret->domains, 1);
+	identify(c, ret, ID_FAIL_TOGETHER);
+}
+
+/* ---- replicas on zones ---- */
+
+/* Returns whether 'spread' ignores replicas on this level, which is reported as FL409. */
+static bool is_above_spread(const struct service *sv, uint8_t level)
+{
+	ARRAY_EACH(goal, sv->spread, sv->nspread)
+		if (goal->level != LEVEL_SHARED && goal->level > level)
+			return true;
+	return false;
+}
+
+/*
+ * Returns the first replica on a domain with several machines, one of which probably has it, or the
+ * size of the shard. Backups, apps and managed services can use all of them.
+ */
+static uint32_t find_wide_replica(const struct check *c, uint32_t shard)
+{
+	const struct model *m = c->m;
+	uint32_t i = 0, n = shard_size(m, shard);
+
+	for (; i < n; i++) {
+		const struct domain *d = &m->domains[shard_places(m, shard)[i]];
+
+		if (d->end - shard_places(m, shard)[i] > 2 && shard_roles(m, shard)[i] != ROLE_BACKUP &&
+		    !is_above_spread(c->sv, d->level) &&
+		    (!d->level || strcmp(usual_level_name(m->levels[d->level - 1]), "node") != 0))
+			break;
+	}
+	return i;
+}
+
+static bool has_wide_replica(const struct check *c, uint32_t shard)
+{
+	return !c->sv->regional && c->sv->sem.min_fragments &&
+	       find_wide_replica(c, shard) < shard_size(c->m, shard);
+}
+
+static void describe_wide_replica(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	place_id p = shard_places(c->m, shard)[find_wide_replica(c, shard)];
+
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has a replica on the whole of {domain %u}",
+	              shard, p);
+	sb_add(&ret->why, "it counts as up until all machines there fail");
+	identify(c, ret, ID_REPLICA_ON, shard);
+	identify_places(c, ret, &p, 1);
+	identify(c, ret, ID_WIDE_REPLICA);
+	while (has_children(c->m, p))
+		p++;
+	sb_add_phrase(&ret->hint, c->m, "list the machine that has it, such as {place %u}", p);
+}
+
+/* ---- shards that span two domains ---- */
+
+/* Returns the widest level where all voters are in two domains, or 0. Ignores the last level. */
+static uint8_t stretched_over_two(const struct check *c, const struct placement_class *f)
+{
+	for (uint8_t level = 1; level < c->m->nlevels; level++) {
+		uint32_t parts = 0;
+
+		for (uint16_t i = 0; i < f->n; i++)
+			parts += role_info[f->roles[i]].votes && first_in_domain(f, level, i) == i;
+		if (parts == 2)
+			return level;
+		if (parts > 2)
+			return 0;
+	}
+	return 0;
+}
+
+/* If writes need all voters, or a quorum in each domain, a third domain would not help. */
+static bool needs_each_domain(const struct expr *e, uint32_t voters)
+{
+	ARRAY_EACH(t, e->terms, e->nterms)
+		if (t->scope == SCOPE_EACH || (t->scope == SCOPE_WHOLE && term_votes(t, voters) == voters))
+			return true;
+	return false;
+}
+
+static bool is_required_failure(const struct check *c, uint8_t level)
+{
+	ARRAY_EACH(g, c->sv->survive, c->sv->nsurvive) {
+		const struct survive_step *step = &g->steps[0];
+
+		if (g->targets[TARGET_WRITES] && g->nsteps == 1 && step->nterms == 1 &&
+		    step->terms[0].level == level)
+			return true;
+	}
+	return false;
+}
+
+static bool is_stretched_in_vain(const struct check *c, uint32_t class)
+{
+	const struct placement_class *fp = analysis_placement_class(c->a, class);
+	const struct quorums *q = &placement_class_semantics(c->m, fp)->quorums;
+	struct survive_term one = {1, stretched_over_two(c, fp)};
+	struct survive_step step = {&one, 1};
+	struct survive_goal goal = {.targets = {[TARGET_WRITES] = true}, .steps = &step, .nsteps = 1};
+	struct survival s;
+
+	if (needs_each_domain(&q->write, count_voters(fp)) ||
+	    (q->ack_rule == ACK_EXPR && needs_each_domain(&q->ack, count_voters(fp))) || !one.level ||
+	    count_voters(fp) < 3 || is_required_failure(c, one.level) ||
+	    !is_met_when_healthy(c, class, TARGET_WRITES))
+		return false;
+	analysis_survive(c->a, class, &goal, &s);
+	return !s.holds[TARGET_WRITES];
+}
+
+/* Returns whether the domains of all voters are known. Shards of a placement class can differ. */
+static bool has_known_domains(const struct check *c, uint32_t shard)
+{
+	uint8_t level = stretched_over_two(c, class_of(c, shard));
+
+	for (uint32_t i = 0; i < shard_size(c->m, shard); i++) {
+		domain_id d = domain_at_level(c->m, shard_places(c->m, shard)[i], level);
+
+		if (role_info[shard_roles(c->m, shard)[i]].votes && d != NO_DOMAIN &&
+		    is_unknown_domain(c->m, d))
+			return false;
+	}
+	return true;
+}
+
+static void describe_stretch(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	uint8_t level = stretched_over_two(c, class_of(c, shard));
+	const char *called = c->m->levels[level - 1], *parameter = c->sv->root_parameter;
+
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' spans only two {kinds %u}", shard, level);
+	sb_add(&ret->why, "losing one of them stops writes");
+	set_fault(c, ret, AILMENT_OUTAGE, NULL)->level = level;
+	if (parameter && strcmp(called, "rack") != 0) /* one datacenter? */
+		sb_addf(&ret->further_why, "if each %s is a '%s' of the system, write '%s: %s'", called,
+		        parameter, parameter, called);
+	identify(c, ret, ID_STRETCHED, shard, level);
+}
+
+void evaluate_pitfalls(const struct check *c)
+{
+	struct src_pos pos = c->sv->quorum_pos;
+	const struct finding all[] = {
+		{"FL401", pos, has_even_voters, .describe = describe_even},
+		{"FL402", pos, reads_may_miss_writes, .describe = describe_missed_reads},
+		{"FL403", pos, writes_may_conflict, .describe = describe_missed_writes},
+		{"FL404", pos, has_impossible, .describe = describe_impossible},
+		{"FL405", pos, has_two_on_one_domain, .describe = describe_two_on_one_domain},
+		{"FL407", pos, is_stretched_in_vain, has_known_domains, .describe = describe_stretch},
+		{"FL427", c->sv->pos, NULL, has_wide_replica, .describe = describe_wide_replica},
+	};
+
+	for (size_t i = 0; i < COUNT_OF(all); i++)
+		report_finding(c, &all[i]);
+}
+
+/*
+ * Reports a level with a single domain once, at the domain. It is ignored if no requirement refers
+ * to that level or a wider one.
+ */
+void evaluate_levels(const struct check *c)
+{
+	uint8_t level = LEVEL_SHARED;
+
+	if (evaluate_headings(c))
+		return; /* the levels are wrong */
+	ARRAY_EACH(sv, c->m->services, c->m->nservices) {
+		ARRAY_EACH(goal, sv->survive, sv->nsurvive)
+			level = wider(level, widest_level(goal));
+		ARRAY_EACH(goal, sv->spread, sv->nspread)
+			level = wider(level, goal->level);
+	}
+	for (; level <= c->m->nlevels; level++) {
+		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+		domain_id d = 1;
+
+		if (c->m->level_count[level] != 1 || !c->m->nshards)
+			continue;
+		while (c->m->domains[d].level != level)
+			d++;
+		if (is_unknown_domain(c->m, d))
+			continue;
+		sb_add_phrase(&w.message, c->m, "{place %u} is the only {kind %u}", d, level);
+		sb_add(&w.why, "nothing in it can survive its failure");
+		sb_add_phrase(&w.hint, c->m, "add another {kind %u} to the topology", level);
+		sb_add(&w.alternative, "require only narrower levels");
+		identify_places(c, &w, &d, 1);
+		identify(c, &w, ID_ONLY_DOMAIN);
+		report_text(c, "FL406", c->m->domains[d].pos, NULL, &w);
+	}
+}

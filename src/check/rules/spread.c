@@ -1,0 +1,200 @@
+/* spread - checks how many replicas of a shard share a domain, FL1xx */
+#include "analysis/spread.h"
+#include "base/messages.h"
+#include "base/prose.h"
+#include "check/check_p.h"
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+
+/* Returns how many copies a domain may have. */
+static uint32_t most_copies(const struct placement_class *f, const struct spread_goal *goal)
+{
+	uint32_t domains = spread_fullest_domain(f, goal->level).distinct;
+
+	return goal->kind == SPREAD_EVEN ? (f->copies + domains - 1) / domains : goal->count;
+}
+
+/*
+ * For a shard with fewer copies than machines: returns whether the system can spread them over the
+ * machines as required. Shared domains are not considered when it places copies.
+ */
+static bool can_spread_copies(const struct placement_class *f, const struct spread_goal *goal)
+{
+	uint32_t most = most_copies(f, goal);
+
+	if (goal->kind == SPREAD_AT_LEAST)
+		return f->copies >= goal->count &&
+		       spread_fullest_domain(f, goal->level).distinct >= goal->count;
+	return f->n - spread_excess(f, goal->level, most) >= f->copies;
+}
+
+static bool is_about_copies(const struct placement_class *f, const struct spread_goal *goal)
+{
+	return f->copies && goal->level != LEVEL_SHARED;
+}
+
+static bool violates(const struct check *c, uint32_t class)
+{
+	const struct placement_class *fp = analysis_placement_class(c->a, class);
+	const struct spread_goal *goal = c->context;
+
+	return is_about_copies(fp, goal) ? !can_spread_copies(fp, goal)
+	                                 : !spread_holds(fp, c->sv, goal);
+}
+
+static void describe_copies(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct placement_class *fp = class_of(c, shard);
+	const struct spread_goal *goal = c->context;
+	uint32_t domains = spread_fullest_domain(fp, goal->level).distinct;
+
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has too few {kinds %u} for its %u copies", shard,
+	              goal->level, fp->copies);
+	identify(c, ret, ID_SPREAD_COPIES, shard, fp->copies);
+	if (goal->kind == SPREAD_AT_LEAST) {
+		sb_addf(&ret->why, "its machines are in %u, and 'spread' requires copies in %u", domains,
+		        goal->count);
+		identify(c, ret, ID_SPREAD_TOO_FEW_COPIES, goal->count);
+	} else {
+		sb_addf(&ret->why, "its machines are in %u, and 'spread' allows %u in each", domains,
+		        most_copies(fp, goal));
+		identify(c, ret, ID_SPREAD_TOO_MANY_COPIES, most_copies(fp, goal));
+	}
+	identify(c, ret, ID_SPREAD_MACHINES, goal->level, domains);
+	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "too few {kinds %u}", goal->level);
+}
+
+static void set_spread_fault(const struct check *c, const struct spread_goal *goal,
+                             struct finding_text *w)
+{
+	w->requirement = "spread";
+	if (goal->level == LEVEL_SHARED || c->m->level_count[goal->level] ||
+	    !hint_levels(c, goal->level, w))
+		set_fault(c, w, AILMENT_LAYOUT, NULL)->level = goal->level;
+}
+
+/* Appends the locations of the replicas that share this domain. */
+static void add_replicas_there(const struct check *c, const struct placement_class *fp,
+                               uint32_t shard, uint8_t level, uint16_t unit, struct strbuf *sb)
+{
+	place_id *places = arena_alloc(&c->diags->arena, fp->n * sizeof(*places));
+	uint32_t n = 0, replicas_there = 0;
+
+	for (uint16_t i = 0; i < fp->n; i++) {
+		place_id p = shard_places(c->m, shard)[i];
+
+		if (!counts_for_spread(fp, i) || !spread_is_in_domain(fp, level, unit, i))
+			continue;
+		replicas_there++;
+		uint32_t k = 0;
+		while (k < n && places[k] != p)
+			k++;
+		places[k] = p;
+		n += k == n;
+	}
+	sb_add(sb, n == 1 && replicas_there == 2 ? "both are on " :
+	           n == 1                        ? "all are on " :
+	                                           "they are on ");
+	sb_add_places(sb, c->m, places, n);
+}
+
+static void describe_too_many(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct placement_class *fp = class_of(c, shard);
+	const struct spread_goal *goal = c->context;
+
+	set_spread_fault(c, goal, ret);
+	if (is_about_copies(fp, goal)) {
+		describe_copies(c, shard, ret);
+		return;
+	}
+	struct domain_load t = spread_fullest_domain(fp, goal->level);
+	uint32_t most = spread_allowed(fp, c->sv, goal);
+	place_id *p = arena_alloc(&c->diags->arena, sizeof(*p));
+
+	*p = goal->level == LEVEL_SHARED ?
+	         placement_class_shared_place(c->a, shard, t.at) :
+	         domain_at_level(c->m, shard_places(c->m, shard)[t.at], goal->level);
+	ret->domains = p;
+	ret->ndomains = 1;
+	add_plain_place(&ret->names, c->m, *p);
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has %u %s in %s", shard, t.most, members_of(c),
+	              sb_text(&ret->names));
+	sb_add_phrase(&ret->why, c->m, "%s allows %u per {kind %u}",
+	              goal->kind == SPREAD_EVEN ? "an even spread" : "'spread'", most, goal->level);
+	add_replicas_there(c, fp, shard, goal->level, t.at, &ret->further_why);
+	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "%u in %s", t.most, sb_text(&ret->names));
+	identify(c, ret, ID_REPLICAS_IN, shard, t.most);
+	identify_places(c, ret, p, 1);
+	identify(c, ret, ", at most %u %s %s", most, is_or_are(most),
+	         goal->kind == SPREAD_EVEN ? "even" : "allowed");
+}
+
+static void describe_too_few(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct spread_goal *goal = c->context;
+	const struct placement_class *fp = class_of(c, shard);
+	struct domain_load t = spread_fullest_domain(fp, goal->level);
+
+	set_spread_fault(c, goal, ret);
+	if (is_about_copies(fp, goal)) {
+		describe_copies(c, shard, ret);
+		return;
+	}
+	sb_add_phrase(&ret->names, c->m, t.distinct == 1 ? "%u {kind %u}" : "%u {kinds %u}", t.distinct,
+	              goal->level);
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' spans %s", shard, sb_text(&ret->names));
+	sb_addf(&ret->why, "'spread' requires at least %u", goal->count);
+	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "spans %s", sb_text(&ret->names));
+	identify(c, ret, "'{shard %u}' is in %u %s%s", shard, t.distinct,
+	         goal->level == LEVEL_SHARED ? "shared domain" : "domain", t.distinct == 1 ? "" : "s");
+	if (goal->level != LEVEL_SHARED)
+		identify(c, ret, " of level {level %u}", goal->level);
+	identify(c, ret, ID_SPREAD_MINIMUM, goal->count, is_or_are(goal->count));
+}
+
+static bool has_replica_above(const struct check *c, uint32_t class)
+{
+	const struct placement_class *fp = analysis_placement_class(c->a, class);
+	const struct spread_goal *goal = c->context;
+
+	for (uint16_t i = 0; goal->level != LEVEL_SHARED && i < fp->n; i++)
+		if (counts_for_spread(fp, i) && first_in_domain(fp, goal->level, i) == IN_NO_DOMAIN)
+			return true;
+	return false;
+}
+
+static void describe_above(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct placement_class *fp = class_of(c, shard);
+	const struct spread_goal *goal = c->context;
+	uint16_t i = 0;
+
+	while (first_in_domain(fp, goal->level, i) != IN_NO_DOMAIN || !counts_for_spread(fp, i))
+		i++;
+	place_id p = shard_places(c->m, shard)[i];
+	sb_add_phrase(&ret->message, c->m, "'spread' ignores the replica of '{shard %u}' on {domain %u}",
+	              shard, p);
+	sb_add_phrase(&ret->why, c->m, "the file doesn't say on which {kind %u} it is", goal->level);
+	sb_add_phrase(&ret->hint, c->m, "place it on a specific {kind %u}", goal->level);
+	identify(c, ret, ID_REPLICA_ON, shard);
+	identify_places(c, ret, &p, 1);
+	identify(c, ret, ID_SPREAD_ABOVE_LEVEL, goal->level);
+}
+
+void evaluate_spread(const struct check *c)
+{
+	static const char *const codes[] = {
+		[SPREAD_AT_MOST] = "FL101", [SPREAD_EVEN] = "FL102", [SPREAD_AT_LEAST] = "FL103",
+	};
+
+	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread) {
+		report_finding(c, &(struct finding){
+			codes[goal->kind], goal->pos, violates,
+			.describe = goal->kind == SPREAD_AT_LEAST ? describe_too_few : describe_too_many,
+			.context = goal});
+		if (!spread_is_untested(c, goal)) /* reported as FL205 */
+			report_finding(c, &(struct finding){"FL409", goal->pos, has_replica_above,
+			                                    .describe = describe_above, .context = goal});
+	}
+}

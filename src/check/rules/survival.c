@@ -1,0 +1,327 @@
+/* survival - checks whether services survive required failures, FL201 to FL203 */
+#include <stdlib.h>
+
+#include "base/messages.h"
+#include "check/check_p.h"
+#include "output/words/phrases.h"
+#include "output/words/why_words.h"
+
+/* ---- survival ---- */
+
+/* The results for one requirement of a service. */
+struct goal_results {
+	struct survival *of;             /* by placement class - first */
+	const struct survive_goal *goal;
+};
+
+static const struct survival *survival_of(const struct check *c, uint32_t class)
+{
+	return &((const struct goal_results *)c->context)->of[class - c->first];
+}
+
+static const struct survive_goal *goal_of(const struct check *c)
+{
+	return ((const struct goal_results *)c->context)->goal;
+}
+
+/* ---- failures that break the service ---- */
+
+static void identify_outage(const struct check *c, struct finding_text *w, const struct outcome *o)
+{
+	if (is_yes_or_partial(o->writes))
+		identify(c, w, "reads stop");
+	else if (is_yes_or_partial(o->reads))
+		identify(c, w, "writes stop");
+	else
+		identify(c, w, ID_ALL_REQUESTS_STOP);
+}
+
+static void identify_loss(const struct check *c, struct finding_text *w, enum data_verdict data)
+{
+	static const char *const losses[DATA_VERDICTS] = {
+		[DATA_SAFE] = "its data is safe",
+		[DATA_RECENT_LOST] = "its newest writes may be gone",
+		[DATA_STALE] = "only older copies of its data are left",
+		[DATA_BACKUP] = "only a backup of its data is left",
+		[DATA_LOST] = "its data is lost",
+	};
+
+	identify(c, w, "%s", losses[data]);
+}
+
+/* Sets the failures, the headline and the result. `harm` is a predicate, such as "stops". */
+static void describe_failure(const struct check *c, uint32_t shard, const struct counterexample *w,
+                             const char *harm, struct finding_text *ret)
+{
+	ret->requirement = goal_of(c)->text;
+	set_counterexample(c, shard, w, ret);
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' %s if %s", shard, harm, sb_text(&ret->when));
+	set_result(c, survive_item(c, goal_of(c)), REQUIREMENT_MISSED, "%s with %s", harm,
+	           sb_text(&ret->names));
+}
+
+static void identify_missed(const struct check *c, uint32_t shard, struct finding_text *w)
+{
+	identify(c, w, ID_NOT_SURVIVED, shard, goal_of(c)->text);
+	identify_failures(c, w);
+	identify(c, w, ", ");
+}
+
+static bool causes_outage(const struct check *c, uint32_t class)
+{
+	const struct survival *s = survival_of(c, class);
+
+	return !s->holds[TARGET_WRITES] || !s->holds[TARGET_READS];
+}
+
+static void describe_stop(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct survival *s = survival_of(c, analysis_class_of(c->a, shard));
+	const enum target target = s->holds[TARGET_WRITES] ? TARGET_READS : TARGET_WRITES;
+	struct shard_why why = {0};
+
+	evaluate_why(c->engine, shard, counterexample_transition(c->a, shard, &s->broken_by[target]),
+	             &why);
+	describe_failure(c, shard, &s->broken_by[target], "stops", ret);
+	add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
+	set_fault(c, ret, AILMENT_OUTAGE, goal_of(c));
+	identify_missed(c, shard, ret);
+	identify_outage(c, ret, &why.outcome);
+}
+
+static bool causes_loss(const struct check *c, uint32_t class)
+{
+	return !survival_of(c, class)->holds[TARGET_DATA];
+}
+
+static void describe_loss(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct counterexample *w =
+		&survival_of(c, analysis_class_of(c->a, shard))->broken_by[TARGET_DATA];
+	struct shard_why why = {0};
+
+	evaluate_why(c->engine, shard, counterexample_transition(c->a, shard, w), &why);
+	if (why.outcome.data != why.outcome.data_if_moved) {
+		why.outcome.data = why.step_data = why.outcome.data_if_moved;
+		sb_add(&ret->further_why, "the leader may have moved there");
+	}
+	describe_failure(c, shard, w, loss_words(why.outcome.data), ret);
+	add_failure_reason(&ret->why, c, ret, &why, TARGET_DATA);
+	struct fault *fault = set_fault(c, ret, AILMENT_LOSS, goal_of(c));
+	fault->limit = LIMIT_MAY_LOSE;
+	fault->time = duration_max(fault->time, survival_of(c, analysis_class_of(c->a, shard))->rpo);
+	identify_missed(c, shard, ret);
+	identify_loss(c, ret, why.outcome.data);
+}
+
+/* If some failure breaks a target, the result is certain even if the search was stopped. */
+static bool is_undecided(const struct check *c, uint32_t class)
+{
+	const struct survival *s = survival_of(c, class);
+
+	for (enum target t = 0; t < TARGETS; t++)
+		if (s->undecided && goal_of(c)->targets[t] && s->holds[t])
+			return true;
+	return false;
+}
+
+static void describe_undecided(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	ret->requirement = goal_of(c)->text;
+	sb_add_phrase(&ret->message, c->m, "can't tell whether '{shard %u}' survives '{text %s}'", shard,
+	              ret->requirement);
+	sb_add(&ret->why, "there are too many combinations of domains to check");
+	sb_add(&ret->hint, "require fewer simultaneous failures");
+	set_result(c, survive_item(c, goal_of(c)), REQUIREMENT_IN_DOUBT, "too many combinations");
+	identify(c, ret, ID_SURVIVAL_UNDECIDED, shard, ret->requirement);
+}
+
+/* ---- failures that end a local quorum ---- */
+
+/* Returns whether a requirement has only failures inside the domains of a level. */
+static bool fails_only_inside(const struct survive_goal *goal, uint8_t level)
+{
+	SURVIVE_TERMS_EACH(term, goal)
+		if (term->level == LEVEL_SHARED || term->level <= level)
+			return false;
+	return true;
+}
+
+/* Returns a target that clients lose although their domain is up, or TARGETS. FL201 comes first. */
+static enum target target_of_stranded_clients(const struct check *c, uint32_t class)
+{
+	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
+		const uint8_t local = local_quorum_level(&c->sv->sem, t);
+
+		if (local && survival_of(c, class)->partial_by[t].found && !causes_outage(c, class) &&
+		    fails_only_inside(goal_of(c), local))
+			return t;
+	}
+	return TARGETS;
+}
+
+static bool strands_clients(const struct check *c, uint32_t class)
+{
+	return target_of_stranded_clients(c, class) != TARGETS;
+}
+
+static void describe_stranded(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const uint32_t class = analysis_class_of(c->a, shard);
+	const enum target t = target_of_stranded_clients(c, class);
+	const uint8_t local = local_quorum_level(&c->sv->sem, t);
+
+	describe_failure(c, shard, &survival_of(c, class)->partial_by[t], "fails some requests", ret);
+	sb_add_phrase(&ret->why, c->m, "clients in that {kind %u} lose their local quorum for %s", local,
+	              target_names[t]);
+	set_fault(c, ret, AILMENT_OUTAGE, goal_of(c));
+	identify(c, ret, ID_SOME_CLIENTS, shard, goal_of(c)->text);
+	identify_failures(c, ret);
+	identify(c, ret, ID_CLIENTS_STOP, target_names[t], local);
+}
+
+/* ---- shards that are broken without a failure ---- */
+
+static bool broken_when_healthy(const struct check *c, uint32_t class)
+{
+	for (enum target t = 0; t < TARGETS; t++)
+		if (!is_met_when_healthy(c, class, t))
+			return !has_impossible_expression(c, class);
+	return false;
+}
+
+/* Returns a broken service that this one depends on with mode 'pass', or NO_SERVICE. */
+static uint32_t broken_dependency(const struct check *c)
+{
+	ARRAY_EACH(need, c->sv->needs, c->sv->nneeds)
+		CLASSES_EACH(i, c->a, need->service)
+			if (analysis_placement_class(c->a, i)->broken && is_plain_need(need))
+				return need->service;
+	return NO_SERVICE;
+}
+
+/* Sets the reason and the rest of the identity. Returns the harm as a predicate. */
+static const char *explain_broken(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct state *start = analysis_start(c->a);
+	struct shard_why why = {0};
+
+	evaluate_why(c->engine, shard, class_of(c, shard)->start, &why);
+	if (!is_yes_or_partial(why.outcome.writes) || !is_yes_or_partial(why.outcome.reads)) {
+		vec_clear(&ret->failed);
+		add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
+		identify_outage(c, ret, &why.outcome);
+		return is_yes_or_partial(why.outcome.writes) ? "serves no reads" : "accepts no writes";
+	}
+	if (!start) {
+		sb_addf(&ret->why, "a write can be acknowledged by fewer than the %u replicas needed to "
+		        "reconstruct it", why.min_fragments);
+		identify(c, ret, ID_FEW_ACKNOWLEDGMENTS, why.min_fragments);
+		return "can lose writes";
+	}
+	if (state_outcome(start, shard)->stopped_by_shard) {
+		sb_add(&ret->why, "another shard of the service is down");
+		identify(c, ret, ID_OTHER_SHARD_DOWN);
+		return "accepts no writes";
+	}
+	if (why.outcome.data == DATA_SAFE) {
+		sb_add(&ret->why, "it becomes unavailable once the current failover completes");
+		identify(c, ret, ID_STOPS_WHEN_SETTLED);
+		return "stops";
+	}
+	why_data(&ret->why, &why);
+	identify_loss(c, ret, why.outcome.data);
+	return loss_words(why.outcome.data);
+}
+
+static void describe_healthy(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const uint32_t dependency = broken_dependency(c);
+	const bool started = analysis_start(c->a);
+
+	identify(c, ret, "'{shard %u}' is broken %s: ", shard,
+	         started ? "before anything more dies" : "with everything alive");
+	const char *harm = explain_broken(c, shard, ret);
+	sb_add_phrase(&ret->message, c->m, started ? "'{shard %u}' %s already" :
+	              "'{shard %u}' %s, even with everything up", shard, harm);
+	set_fault(c, ret, AILMENT_OUTAGE, NULL);
+	if (started)
+		sb_add(&ret->hint, "'faultline revive' shows how to get it running again");
+	else if (dependency != NO_SERVICE)
+		sb_add_phrase(&ret->hint, c->m, "fix the quorums of {service %u} first", dependency);
+	else
+		sb_add(&ret->hint,
+		       "compare 'write', 'read', 'ack' and 'rebuild' with the number of voting replicas");
+}
+
+/* A target that is missed before any failure has one finding, but is missed in each requirement. */
+static void miss_broken_targets(const struct check *c, uint32_t class,
+                                const struct survive_goal *goal)
+{
+	if (placement_class_is_exempt(analysis_placement_class(c->a, class), goal))
+		return;
+	for (enum target t = 0; t < TARGETS; t++)
+		if (goal->targets[t] && !is_met_when_healthy(c, class, t))
+			set_result(c, survive_item(c, goal), REQUIREMENT_MISSED, "%s",
+			           t == TARGET_DATA ? "data is unsafe already" : "stops already");
+}
+
+/* Skips targets that are missed even without a failure, because FL203 reports them. */
+static void evaluate_class(const struct check *c, const struct goal_results *v, uint32_t class)
+{
+	struct survival *ret = &v->of[class - c->first];
+	struct survive_goal required = *v->goal;
+	/* evaluate_needs() reports these */
+	bool simulated = analysis_needs_simulation(c->a, c->service, v->goal);
+
+	for (enum target t = 0; t < TARGETS; t++)
+		required.targets[t] &= !simulated && is_met_when_healthy(c, class, t);
+	analysis_survive(c->a, class, &required, ret);
+	miss_broken_targets(c, class, v->goal);
+}
+
+/* ---- checking requirements ---- */
+
+static void accept_fallback_reads(const struct check *c, const struct goal_results *v)
+{
+	bool hold = true;
+
+	for (uint32_t i = 0; i < c->end - c->first; i++)
+		hold &= v->of[i].holds[TARGET_READS];
+	if (hold || !analysis_reads_continue(c->a, c->service, v->goal))
+		return;
+	for (uint32_t i = 0; i < c->end - c->first; i++)
+		v->of[i].holds[TARGET_READS] = true;
+}
+
+void evaluate_survival(const struct check *c)
+{
+	uint32_t n = c->end - c->first;
+	struct goal_results v = {.of = xcalloc(n + 1, sizeof(*v.of))};
+	struct times times = {.of = xcalloc(n + 1, sizeof(*times.of))};
+
+	report_finding(c, &(struct finding){"FL203", c->sv->quorum_pos, broken_when_healthy,
+	                                    .describe = describe_healthy});
+	ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive) {
+		v.goal = goal;
+		for (uint32_t k = c->first; k < c->end; k++)
+			evaluate_class(c, &v, k);
+		accept_fallback_reads(c, &v);
+		report_finding(c, &(struct finding){"FL201", v.goal->pos, causes_outage,
+		                                    .describe = describe_stop, .context = &v});
+		report_finding(c, &(struct finding){"FL202", v.goal->pos, causes_loss,
+		                                    .describe = describe_loss, .context = &v});
+		report_finding(c, &(struct finding){"FL206", v.goal->pos, strands_clients,
+		                                    .describe = describe_stranded, .context = &v});
+		report_finding(c, &(struct finding){"FL411", v.goal->pos, is_undecided,
+		                                    .describe = describe_undecided, .context = &v,
+		                                    .is_undecided = true});
+		evaluate_needs(c, v.goal);
+		if (v.goal->targets[TARGET_DATA] && c->sv->sem.quorums.ack_rule == ACK_INSYNC)
+			evaluate_lagging(c, goal, v.of);
+		times_add(c, &times, v.goal, v.of);
+	}
+	evaluate_time(c, &(struct time_finding){&times, &c->sv->rpo, true});
+	evaluate_time(c, &(struct time_finding){&times, &c->sv->rto, false});
+	free_all(v.of, times.of);
+}

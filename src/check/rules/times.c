@@ -1,0 +1,277 @@
+/* times - checks RPO and RTO in the required failures, FL301, FL302 and FL410 */
+#include "base/messages.h"
+#include "check/check_p.h"
+#include "output/words/phrases.h"
+#include "output/words/why_words.h"
+
+/* ---- RPO and RTO ---- */
+
+static void update_longer(duration *worst, struct counterexample *by, duration seen,
+                          const struct counterexample *seen_by)
+{
+	if (duration_max(*worst, seen) == *worst)
+		return;
+	*worst = seen;
+	*by = *seen_by;
+}
+
+void times_add(const struct check *c, struct times *t, const struct survive_goal *goal,
+               const struct survival *of)
+{
+	struct simulated_times simulated;
+
+	if (!c->sv->rpo.set && !c->sv->rto.set)
+		return;
+	/* dependencies and networks are simulated, which can replace the results for shards */
+	bool all = analysis_simulate_times(c->a, c->service, goal, &c->diags->arena, &simulated);
+	if (duration_max(t->rpo.time, simulated.rpo.time) != t->rpo.time)
+		t->rpo = simulated.rpo;
+	if (duration_max(t->rto.time, simulated.rto.time) != t->rto.time)
+		t->rto = simulated.rto;
+	t->undecided |= simulated.undecided;
+	for (uint32_t i = 0; i < c->end - c->first && !all; i++) {
+		t->has_untried |= of[i].undecided;
+		if (is_met_when_healthy(c, c->first + i, TARGET_DATA))
+			update_longer(&t->of[i].rpo, &t->of[i].rpo_by, of[i].rpo, &of[i].rpo_by);
+		if (is_met_when_healthy(c, c->first + i, TARGET_WRITES))
+			update_longer(&t->of[i].rto, &t->of[i].rto_by, of[i].rto, &of[i].rto_by);
+	}
+}
+
+/* ---- messages ---- */
+
+static bool is_too_long(const struct time_finding *t, duration seen)
+{
+	return seen == DURATION_NONE || seen > t->goal->limit;
+}
+
+static duration time_of(const struct check *c, const struct time_finding *t, uint32_t class)
+{
+	const struct survival *s = &t->times->of[class - c->first];
+
+	return t->rpo ? s->rpo : s->rto;
+}
+
+static bool too_long(const struct check *c, uint32_t class)
+{
+	return is_too_long(c->context, time_of(c, c->context, class));
+}
+
+/* Returns a hint at the setting that limits an unbounded time, or NULL. */
+static const char *missing_setting(const struct semantics *sem, const struct outcome *o, bool rpo)
+{
+	if (!rpo && o->data == DATA_BACKUP && sem->restore == DURATION_NONE)
+		return "set 'restore' to the time needed to restore a backup";
+	if (rpo && (o->data == DATA_RECENT_LOST || o->data == DATA_STALE) && sem->lag == DURATION_NONE)
+		return "set 'lag' to the maximum replication lag";
+	if (rpo && o->data == DATA_BACKUP && sem->backup_interval == DURATION_NONE)
+		return "set 'every' to the backup interval";
+	return NULL;
+}
+
+static void identify_time(const struct check *c, const struct time_finding *t, uint32_t shard,
+                          duration seen, struct finding_text *w)
+{
+	char span[32];
+
+	identify(c, w, "'{shard %u}' ", shard);
+	if (seen == DURATION_NONE)
+		identify(c, w, "%s", t->rpo ? "may lose writes without bound" : "does not come back by itself");
+	else if (t->rpo)
+		identify(c, w, ID_RPO_MISSED, seen);
+	else
+		identify(c, w, ID_RTO_MISSED, duration_text(seen, span));
+	identify(c, w, " when ");
+	identify_failures(c, w);
+	identify(c, w, ID_TIME_TARGET, t->goal->limit);
+}
+
+/* Appends what a shard does, as a predicate: "pauses 30 s". */
+static void add_time_harm(struct strbuf *sb, const struct model *m, bool rpo, duration seen)
+{
+	if (seen == DURATION_NONE)
+		sb_add(sb, rpo ? "can lose any amount of writes" : "stays down");
+	else
+		sb_add_phrase(sb, m, rpo ? "may lose {exact %jd} of writes" : "pauses {about %jd}", seen);
+}
+
+static const struct survive_goal *widest_goal(const struct service *sv)
+{
+	const struct survive_goal *widest = sv->survive;
+
+	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
+		if (widest_level(goal) < widest_level(widest))
+			widest = goal;
+	return widest;
+}
+
+static void set_time_fault(const struct check *c, const struct time_finding *t, duration seen,
+                           const struct outcome *o, struct finding_text *w)
+{
+	const enum ailment of_rto = is_yes_or_partial(o->writes) ? AILMENT_PAUSE : AILMENT_OUTAGE;
+	struct fault *fault = set_fault(c, w, t->rpo ? AILMENT_LOSS : of_rto, widest_goal(c->sv));
+
+	fault->limit = t->rpo ? LIMIT_RPO : LIMIT_RTO;
+	fault->time = duration_max(fault->time, seen);
+	if (t->rpo || !o->wait.length || o->wait.cause >= c->m->nservices)
+		return;
+	const uint32_t awaited = owner_of_service(c->m, o->wait.cause);
+	const struct fault_cause cause = {awaited, awaited, TARGET_WRITES};
+	if (awaited == c->service)
+		return;
+	fault->causes = arena_copy(&c->diags->arena, &cause, sizeof(cause));
+	fault->ncauses = 1;
+}
+
+static void explain_time(const struct check *c, const struct time_finding *t, uint32_t shard,
+                         duration seen, const struct outcome *o, struct finding_text *ret)
+{
+	CLEANUP(sb_release) struct strbuf parts = {0};
+	const char *missing = missing_setting(&c->sv->sem, o, t->rpo);
+
+	sb_add_phrase(&ret->why, NULL, "'%s' allows {exact %jd}", ret->requirement, t->goal->limit);
+	if (seen == DURATION_NONE && missing)
+		sb_add(&ret->hint, missing);
+	set_time_fault(c, t, seen, o, ret);
+	if (seen == DURATION_NONE)
+		return;
+	if (!t->rpo)
+		why_rto(&parts, c->m, shard, o, 0);
+	if (parts.len)
+		sb_addf(&ret->further_why, "the pause is %s", sb_text(&parts));
+}
+
+/* The failures of the finding are set already. */
+static void describe_too_long(const struct check *c, const struct time_finding *t, uint32_t shard,
+                              duration seen, const struct outcome *o, struct finding_text *ret)
+{
+	CLEANUP(sb_release) struct strbuf harm = {0};
+
+	ret->requirement = t->rpo ? "rpo" : "rto";
+	add_time_harm(&harm, c->m, t->rpo, seen);
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' %s if %s", shard, sb_text(&harm),
+	              sb_text(&ret->when));
+	set_result(c, time_item(c, t->rpo), REQUIREMENT_MISSED, "%s with %s", sb_text(&harm),
+	           sb_text(&ret->names));
+	explain_time(c, t, shard, seen, o, ret);
+	identify_time(c, t, shard, seen, ret);
+}
+
+static void describe_time(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	uint32_t class = analysis_class_of(c->a, shard);
+	const struct time_finding *t = c->context;
+	const struct survival *s = &t->times->of[class - c->first];
+	const struct counterexample *w = t->rpo ? &s->rpo_by : &s->rto_by;
+	duration seen = time_of(c, t, class);
+
+	set_counterexample(c, shard, w, ret);
+	describe_too_long(c, t, shard, seen,
+	                  evaluate_outcome(c->engine, counterexample_transition(c->a, shard, w)), ret);
+}
+
+/* ---- times that depend on other services or on networks ---- */
+
+/* Replaces the reason if a dependency keeps the service down. */
+static void explain_outage(const struct check *c, const struct survive_goal *goal,
+                           struct finding_text *w)
+{
+	CLEANUP(vec_release) root_cause_list causes = {0};
+
+	find_root_causes(c, w, TARGET_WRITES, &causes);
+	if (causes.at->needed == NO_SERVICE)
+		return;
+	sb_clear(&w->why);
+	sb_clear(&w->hint);
+	set_fault(c, w, AILMENT_OUTAGE, widest_goal(c->sv))->limit = LIMIT_RTO;
+	w->fault->time = DURATION_NONE;
+	explain_root_causes(c, goal, &causes, w);
+}
+
+static void report_simulated(const struct check *c, const struct time_finding *t,
+                             const struct longest *l)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+
+	set_need_failures(c, &l->by, &w);
+	describe_too_long(c, t, l->shard, l->time, &l->outcome, &w);
+	if (!t->rpo && l->time == DURATION_NONE)
+		explain_outage(c, l->by.goal ? l->by.goal : c->sv->survive, &w);
+	if (w.fault)
+		w.fault->has_example_shard = true;
+	report_text(c, t->rpo ? "FL301" : "FL302", t->goal->pos,
+	            arena_copy(&c->diags->arena, &l->shard, sizeof(l->shard)), &w);
+}
+
+/*
+ * Returns whether no placement class takes longer. Otherwise, the finding for that placement class
+ * is enough.
+ */
+static bool is_longest(const struct check *c, const struct time_finding *t, const struct longest *l)
+{
+	for (uint32_t i = c->first; i < c->end; i++)
+		if (duration_max(l->time, time_of(c, t, i)) != l->time)
+			return false;
+	return true;
+}
+
+/* A target is checked for the failures in `survive`. */
+static void report_unchecked(const struct check *c, const struct time_finding *t)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.requirement = t->rpo ? "rpo" : "rto"};
+
+	sb_add_phrase(&w.message, c->m, "'{name %u}' has an '%s', but no 'survive' to check it with",
+	              c->sv->name, w.requirement);
+	sb_add(&w.why, "'check' only tries the failures in 'survive'");
+	if (!t->rpo)
+		sb_add(&w.further_why, "'can' and 'whatif' use the 'rto' anyway");
+	if (deepest_replica_level(c))
+		sb_add_phrase(&w.hint, c->m, "list the failures, as in 'survive: [{level %u}]'",
+		              deepest_replica_level(c));
+	else /* an external service is on the root, which has no level */
+		sb_add(&w.hint, "remove the requirement");
+	identify(c, &w, ID_TIME_WITHOUT_SURVIVE);
+	set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "'survive' is missing");
+	report_text(c, "FL410", t->goal->pos, NULL, &w)->is_undecided = true;
+}
+
+static void report_undecided(const struct check *c, const struct time_finding *t)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.requirement = t->rpo ? "rpo" : "rto"};
+
+	sb_add_phrase(&w.message, c->m, "can't tell whether '{name %u}' meets its '%s'", c->sv->name,
+	              w.requirement);
+	sb_add(&w.why, "there are too many combinations to check");
+	sb_add(&w.hint, "require fewer simultaneous failures");
+	identify(c, &w, ID_TIME_UNDECIDED);
+	set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "too many combinations");
+	report_text(c, "FL411", t->goal->pos, NULL, &w)->is_undecided = true;
+}
+
+/* There are no times for shards that are broken at the start, or for untried failures. */
+static void doubt_missing_times(const struct check *c, const struct time_finding *t)
+{
+	for (uint32_t i = c->first; i < c->end; i++)
+		if (!is_met_when_healthy(c, i, t->rpo ? TARGET_DATA : TARGET_WRITES))
+			set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "broken already");
+	if (t->times->has_untried)
+		set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "too many combinations");
+}
+
+void evaluate_time(const struct check *c, const struct time_finding *t)
+{
+	const struct longest *l = t->rpo ? &t->times->rpo : &t->times->rto;
+
+	if (!t->goal->set)
+		return;
+	if (!c->sv->nsurvive)
+		report_unchecked(c, t);
+	else if (is_too_long(t, l->time) && is_longest(c, t, l))
+		report_simulated(c, t, l);
+	else
+		report_finding(c, &(struct finding){t->rpo ? "FL301" : "FL302", t->goal->pos, too_long,
+		                                    .describe = describe_time, .context = t});
+	if (t->times->undecided && !is_too_long(t, l->time))
+		report_undecided(c, t);
+	doubt_missing_times(c, t);
+}

@@ -1,0 +1,305 @@
+/*
+ * untested - checks for requirements that no failure tests, or that test the wrong domains, FL205
+ */
+#include "analysis/spread.h"
+#include "analysis/survive/survive.h"
+#include "base/messages.h"
+#include "check/check_p.h"
+#include "model/guessed_levels.h"
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+
+/* ---- levels ---- */
+
+uint8_t deepest_replica_level(const struct check *c)
+{
+	uint8_t deepest = 0;
+
+	for (uint32_t i = c->m->first_replica[c->sv->first_shard];
+	     i < c->m->first_replica[c->sv->first_shard + c->sv->nshards]; i++) {
+		uint8_t level = c->m->domains[c->m->replicas[i]].level;
+
+		deepest = level > deepest ? level : deepest;
+	}
+	return deepest;
+}
+
+/* Appends the name of a domain at this level, from the deepest branch. */
+static void sb_add_example_domain(struct strbuf *sb, const struct model *m, uint8_t level)
+{
+	domain_id path[MAX_LEVELS + 1];
+
+	if (level <= deepest_path(m, path))
+		sb_add_place(sb, m, path[level]);
+}
+
+bool hint_levels(const struct check *c, uint8_t wanted, struct finding_text *w)
+{
+	struct strbuf *hint = &w->hint, *why = &w->further_why;
+	const struct model *m = c->m;
+	domain_id path[MAX_LEVELS + 1];
+	uint8_t fitting[MAX_LEVELS];
+	uint32_t depth = deepest_path(m, path);
+
+	if (depth == m->nlevels || (!m->default_levels && !c->right_levels[wanted]))
+		return false;
+	uint32_t n = fitting_levels(m, true, wanted, deepest_replica_level(c), fitting);
+	sb_add(why, m->default_levels ? "'levels' is not set, so " : "by 'levels', ");
+	for (uint32_t level = 1; level <= depth; level++) {
+		if (level > 1)
+			sb_add(why, level == depth ? " and " : ", ");
+		sb_add_phrase(why, m, level == 1 ? "{place %u} is at level {level %u}" :
+		              "{place %u} at {level %u}", path[level], level);
+	}
+	if (!n) {
+		sb_add(hint, m->default_levels ?
+		                 "add 'levels' with a name for each level, and require only those" :
+		                 "name only the topology's levels");
+		return true;
+	}
+	sb_add(hint, m->default_levels ? "add 'levels: [" : "change it to 'levels: [");
+	for (uint32_t i = 0; i < n; i++)
+		sb_addf(hint, "%s%s", i ? ", " : "", m->levels[fitting[i] - 1]);
+	sb_add(hint, "]'");
+	return true;
+}
+
+/* ---- finding untested requirements ---- */
+
+struct untested {
+	uint8_t level;       /* a level or LEVEL_SHARED; 0 if there is no such requirement */
+	const char *survive; /* text of the failure; NULL for 'spread' */
+	struct src_pos pos;
+};
+
+/* A provider promises that a service on a region or a zone doesn't stop with a part of that. */
+static bool is_left_to_provider(const struct check *c, uint8_t level)
+{
+	return c->sv->regional && !c->sv->outside && level != LEVEL_SHARED &&
+	       level > deepest_replica_level(c) && c->m->level_count[level];
+}
+
+/* Returns the first level of a failure that affects no replica of the service, or 0. */
+static uint8_t unreached_level(const struct check *c, const struct survive_goal *goal)
+{
+	SURVIVE_TERMS_EACH(term, goal)
+		if (!failure_reaches(c->a, c->service, *term) && !is_left_to_provider(c, term->level))
+			return term->level;
+	return 0;
+}
+
+/* Returns the level where the domains of this level really are, or 0 if it has the right ones. */
+static uint8_t right_level(const struct check *c, uint8_t level)
+{
+	return level == LEVEL_SHARED ? 0 : c->right_levels[level];
+}
+
+/* Returns the first level of a failure that contains the wrong domains, or 0. */
+static uint8_t misread_level(const struct check *c, const struct survive_goal *goal)
+{
+	SURVIVE_TERMS_EACH(term, goal)
+		if (right_level(c, term->level))
+			return term->level;
+	return 0;
+}
+
+/* Returns whether another requirement covers this one: as many failures at a wider level. */
+static bool is_included(const struct check *c, const struct survive_goal *goal)
+{
+	ARRAY_EACH(wide, c->sv->survive, c->sv->nsurvive) {
+		const struct survive_term *term = &wide->steps[0].terms[0];
+		bool included = goal->nsteps == 1 && wide->nsteps == 1 && wide->steps[0].nterms == 1 &&
+		                !unreached_level(c, wide) && !misread_level(c, wide);
+		uint64_t failures = 0;
+
+		ARRAY_EACH(narrow, goal->steps[0].terms, goal->steps[0].nterms) {
+			included &= term->level <= narrow->level && narrow->level != LEVEL_SHARED;
+			failures += narrow->count;
+		}
+		included &= term->count >= failures;
+		for (enum target t = 0; t < TARGETS; t++)
+			included &= wide->targets[t] || !goal->targets[t];
+		if (included)
+			return true;
+	}
+	return false;
+}
+
+bool spread_is_untested(const struct check *c, const struct spread_goal *goal)
+{
+	for (uint32_t i = c->first; i < c->end; i++)
+		if (spread_fullest_domain(analysis_placement_class(c->a, i), goal->level).most)
+			return false;
+	return goal->kind != SPREAD_AT_LEAST; /* that requirement fails instead */
+}
+
+static bool is_included_in_spread(const struct check *c, const struct spread_goal *goal)
+{
+	ARRAY_EACH(wide, c->sv->spread, c->sv->nspread)
+		if (goal->kind == SPREAD_AT_MOST && wide->kind == SPREAD_AT_MOST &&
+		    wide->level < goal->level && goal->level != LEVEL_SHARED &&
+		    wide->count <= goal->count && !spread_is_untested(c, wide))
+			return true;
+	return false;
+}
+
+/* Returns whether the file has no domain at the level. */
+static bool is_empty(const struct model *m, uint8_t level)
+{
+	return level == LEVEL_SHARED ? !m->nshared : !m->level_count[level];
+}
+
+/* Returns the level at which a requirement tests nothing or other domains, or 0. */
+static uint8_t untested_survive_level(const struct check *c, const struct survive_goal *goal)
+{
+	const uint8_t unreached = unreached_level(c, goal);
+	const uint8_t level = unreached ? unreached : misread_level(c, goal);
+
+	return level && (is_empty(c->m, level) || !is_included(c, goal)) ? level : 0;
+}
+
+static bool is_untested_spread(const struct check *c, const struct spread_goal *goal)
+{
+	return (spread_is_untested(c, goal) || right_level(c, goal->level)) &&
+	       (is_empty(c->m, goal->level) || !is_included_in_spread(c, goal));
+}
+
+/* Finds the first requirement at a level not yet covered that tests nothing, or other domains. */
+static struct untested find_untested(const struct check *c, const struct level_set *covered)
+{
+	ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive) {
+		const uint8_t level = untested_survive_level(c, goal);
+
+		if (level && !covered->has[level_index(level)])
+			return (struct untested){level, goal->text, goal->pos};
+	}
+	ARRAY_EACH(goal, c->sv->load_goals, c->sv->nload_goals)
+		if (!covered->has[level_index(goal->level)] && is_empty(c->m, goal->level))
+			return (struct untested){goal->level, "load", goal->pos};
+	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread)
+		if (!covered->has[level_index(goal->level)] && is_untested_spread(c, goal))
+			return (struct untested){goal->level, NULL, goal->pos};
+	return (struct untested){0};
+}
+
+/* ---- reporting ---- */
+
+static void explain_untested(const struct check *c, uint8_t level, struct strbuf *why)
+{
+	const bool empty = is_empty(c->m, level);
+
+	if (right_level(c, level)) {
+		CLEANUP(sb_release) struct strbuf meant = {0}, found = {0};
+
+		sb_add_example_domain(&meant, c->m, right_level(c, level));
+		sb_add_example_domain(&found, c->m, level);
+		sb_add_phrase(why, c->m, "%s is at level {level %u}, and level {level %u} has %s",
+		              sb_text(&meant), right_level(c, level), level, sb_text(&found));
+	} else if (c->sv->outside && !empty) {
+		sb_add(why, "it is external, and fails with none of your domains");
+	} else if (level == LEVEL_SHARED) {
+		sb_add(why, empty ? "the file has no shared domains" :
+		                    "no shared domain contains any of its replicas");
+	} else {
+		sb_add_phrase(why, c->m, empty ? "the topology has no domain at level {level %u}" :
+		              "none of its replicas is at level {level %u}", level);
+	}
+}
+
+static void hint_untested(const struct check *c, uint8_t level, struct finding_text *w)
+{
+	if (level == LEVEL_SHARED && !c->sv->outside) {
+		sb_add(&w->hint, "list what its replicas share, such as a power feed, under 'shared'");
+		sb_add(&w->alternative, "remove the requirement");
+		return;
+	}
+	if (level != LEVEL_SHARED && (right_level(c, level) || is_empty(c->m, level)) &&
+	    hint_levels(c, level, w))
+		return;
+	if (c->sv->outside) {
+		sb_add(&w->hint, "remove the requirement");
+		return;
+	}
+	sb_add_phrase(&w->hint, c->m, "place its replicas on domains at level {level %u}", level);
+	if (deepest_replica_level(c)) /* the root has no level */
+		sb_add_phrase(&w->alternative, c->m, "require a level that they are at, such as {level %u}",
+		              deepest_replica_level(c));
+}
+
+static void report_untested(const struct check *c, const struct untested *u)
+{
+	CLEANUP(finding_text_release) struct finding_text w = {.requirement = u->survive};
+
+	if (u->survive)
+		sb_add_phrase(&w.message, c->m, "'{name %u}' is not tested against '{text %s}'", c->sv->name,
+		              u->survive);
+	else
+		sb_add_phrase(&w.message, c->m, "'{name %u}' is not tested for 'spread' at level {level %u}",
+		              c->sv->name, u->level);
+	explain_untested(c, u->level, &w.why);
+	hint_untested(c, u->level, &w);
+	identify(c, &w, ID_NOTHING_TO_TEST, u->level);
+	report_text(c, "FL205", u->pos, NULL, &w);
+}
+
+/* A level is reported only once, but each requirement that tests nothing is in doubt. */
+static void doubt_untested(const struct check *c)
+{
+	static const char reason[] = "nothing to test";
+	uint32_t untested = 0;
+
+	ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive) {
+		if (!untested_survive_level(c, goal))
+			continue;
+		set_result(c, survive_item(c, goal), REQUIREMENT_IN_DOUBT, reason);
+		untested++;
+	}
+	if (untested && untested == c->sv->nsurvive) /* 'rpo' and 'rto' apply to these failures */
+		doubt_survival(c, reason);
+	ARRAY_EACH(goal, c->sv->load_goals, c->sv->load_goals_pos.line ? c->sv->nload_goals : 0)
+		if (is_empty(c->m, goal->level) || !c->m->knows_load)
+			set_result(c, load_item(c, goal), REQUIREMENT_IN_DOUBT, "%s",
+			           c->m->knows_load ? reason : "no machine has a 'load'");
+	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread)
+		if (is_untested_spread(c, goal))
+			set_result(c, spread_item(c, goal), REQUIREMENT_IN_DOUBT, reason);
+}
+
+/*
+ * Marks the levels that a finding covers. Without 'levels' in the file, these are all levels that
+ * the topology doesn't have.
+ */
+static void mark_covered(const struct model *m, uint8_t level, struct level_set *ret)
+{
+	ret->has[level_index(level)] = true;
+	for (uint8_t other = 1; other <= m->nlevels; other++)
+		if (m->default_levels && level != LEVEL_SHARED && is_empty(m, level) && is_empty(m, other))
+			ret->has[other] = true;
+}
+
+/*
+ * A level without domains, or with the wrong ones, is reported once for the file. If only the
+ * replicas of a service are above a level, it is reported for that service.
+ */
+void evaluate_untested(const struct check *c)
+{
+	struct level_set covered_by_file = {{false}};
+	struct check of = *c;
+
+	for (uint32_t s = 0; s < c->m->nservices; s++) {
+		struct level_set covered = covered_by_file;
+		struct untested u;
+
+		select_service(&of, s);
+		if (of.sv->implied)
+			continue;
+		if (c->results)
+			doubt_untested(&of);
+		while ((u = find_untested(&of, &covered)).level) {
+			mark_covered(c->m, u.level, &covered);
+			if (is_empty(c->m, u.level) || right_level(c, u.level))
+				mark_covered(c->m, u.level, &covered_by_file);
+			report_untested(&of, &u);
+		}
+	}
+}

@@ -1,0 +1,39 @@
+/* affected_files - finds the placements and manifests whose result depends on changed files */
+#ifndef CLI_CHECK_AFFECTED_FILES_P_H
+#define CLI_CHECK_AFFECTED_FILES_P_H
+
+#include "check/run/repository_settings.h"
+#include "cli/command_p.h"
+
+/* The words of a command line, followed by the files that these affect. */
+struct affected_files {
+	struct arena arena;
+	word_list words;
+	word_list others; /* the remaining YAML files of the repository, or else of their directories */
+	word_list committed; /* absolute paths of all that the commit changes or deletes */
+};
+
+/*
+ * Takes the named files as changed, and in a hook also the other changes of the commit, because a
+ * hook gets neither deleted files nor exports. Adds the files of the repository that use a changed
+ * one: by `include`, by `from`, or as their settings, baseline or nodes. Leaves out excluded files.
+ *
+ * Adds nothing outside of a repository, or if a word is a directory or standard input: then the
+ * user has chosen the files. It loads each placement that may refer to other files.
+ */
+void find_affected_files(const struct invocation *in, struct repository_settings *settings,
+                         struct affected_files *ret);
+
+/* Returns the revision that a hook's changes are relative to. */
+const char *revision_before_hook(void);
+
+/* Returns a command line with all of the words. */
+struct invocation with_affected_files(const struct invocation *in, const struct affected_files *a);
+
+static inline void affected_files_release(struct affected_files *a)
+{
+	free_all(a->words.at, a->others.at, a->committed.at);
+	arena_release(&a->arena);
+}
+
+#endif

@@ -1,0 +1,17 @@
+/* submission_checker - lets the explorer judge the answer to an exercise as --grade does */
+#ifndef CLI_EXPLORE_SUBMISSION_CHECKER_P_H
+#define CLI_EXPLORE_SUBMISSION_CHECKER_P_H
+
+#include "ui/ui.h"
+#include "yaml/source.h"
+
+/* A line of the comment at the top of a starting file begins with this, and names its exercise. */
+#define GRADE_LABEL "Grade it:      "
+
+/*
+ * Returns the grader for a file that has an exercise, names one in that line, or has the title of a
+ * built-in one. Other files get the checker of their requirements. It borrows the source.
+ */
+struct ui_checker checker_of_file(const struct source *source, const struct model *m);
+
+#endif

@@ -1,0 +1,202 @@
+/* submission_rules - checks that an answer makes only choices that its exercise allows. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/prose.h"
+#include "exercises/submission_p.h"
+#include "model/names.h"
+#include "model/topology.h"
+
+static const char *name_of(const struct model *m, uint32_t service)
+{
+	return str_text(m->strings, m->services[service].name);
+}
+
+const struct yaml_node *service_node(const struct yaml_node *root, const struct model *m,
+                                     uint32_t service)
+{
+	const struct yaml_node *node = yaml_get(yaml_get(root, "services"), name_of(m, service));
+
+	return node && node->kind == YAML_MAPPING ? node : NULL;
+}
+
+bool is_chosen_key(const struct exercise_service *service, const char *key)
+{
+	ARRAY_EACH(setting, service->settings, service->nsettings)
+		if (!strcmp(setting->key, key))
+			return true;
+	return !strcmp(key, "replicas");
+}
+
+/* ---- choices ---- */
+
+static bool is_allowed(const struct allowed_words *words, const struct yaml_node *node)
+{
+	ARRAY_EACH(word, words->all, words->n)
+		if (yaml_is(node, *word) && strlen(*word) == node->len)
+			return true;
+	return false;
+}
+
+static void hint_allowed(struct diag_list *errors, struct diag *d,
+                         const struct allowed_words *words)
+{
+	CLEANUP(sb_release) struct strbuf list = {0};
+
+	sb_add_list(&list, words->all, words->n, "or");
+	diag_hint(errors, d, "choose %s", sb_text(&list));
+}
+
+static void check_setting(const struct allowed_setting *setting, const struct yaml_node *answer,
+                          struct diag_list *errors)
+{
+	const struct yaml_node *value = yaml_get(answer, setting->key);
+
+	if (value && !is_allowed(&setting->values, value))
+		hint_allowed(errors, answer_error(errors, value->pos,
+		                                  "the exercise doesn't allow this value of '%s'",
+		                                  setting->key), &setting->values);
+}
+
+static bool is_replica(const struct yaml_node *node)
+{
+	if (node->kind != YAML_MAPPING)
+		return yaml_text(node) != NULL;
+	YAML_EACH(key, node)
+		if (!(yaml_is(key, "at") || yaml_is(key, "role")) || !yaml_text(key->value))
+			return false;
+	return yaml_get(node, "at") != NULL;
+}
+
+static void check_replica(const struct exercise_service *assigned, const struct yaml_node *replica,
+                          struct diag_list *errors)
+{
+	const struct yaml_node *role = yaml_get(replica, "role");
+
+	if (!is_replica(replica)) {
+		answer_error(errors, replica->pos, "a replica must be the name of a machine%s",
+		             assigned->roles.n ? ", or {at: MACHINE, role: ROLE}" : "");
+	} else if (role && !is_allowed(&assigned->roles, role)) {
+		struct diag *d = answer_error(errors, role->pos, "the exercise doesn't allow this role");
+
+		if (assigned->roles.n)
+			hint_allowed(errors, d, &assigned->roles);
+		else
+			diag_hint(errors, d, "write only the name of the machine: the system assigns roles");
+	}
+}
+
+/* YAML libraries disagree about which of two equal keys counts. */
+static void check_repeated_keys(const struct exercise_service *assigned,
+                                const struct yaml_node *service, struct diag_list *errors)
+{
+	YAML_EACH(key, service) {
+		const char *name = yaml_text(key);
+
+		if (name && is_chosen_key(assigned, name) && yaml_get(service, name) != key->value) {
+			answer_error(errors, key->pos, "'%s' appears twice: remove one of them", name);
+			return;
+		}
+	}
+}
+
+static void check_service(const struct assignment *a, const struct exercise_service *assigned,
+                          const struct yaml_node *answer, struct diag_list *errors)
+{
+	const struct yaml_node *service = service_node(answer, a->model, assigned->service);
+	const struct yaml_node *replicas = yaml_get(service, "replicas");
+	const struct yaml_node *services = yaml_get(answer, "services");
+	const char *name = name_of(a->model, assigned->service);
+
+	if (!service) {
+		diag_hint(errors, answer_error(errors, services ? services->pos : answer->pos,
+		                               "the service '%s' is missing", name),
+		          "keep the services of the starting file; is this an answer to '%s'?", a->name);
+		return;
+	}
+	check_repeated_keys(assigned, service, errors);
+	ARRAY_EACH(setting, assigned->settings, assigned->nsettings)
+		check_setting(setting, service, errors);
+	if (!replicas || replicas->kind != YAML_LIST || !replicas->first) {
+		answer_error(errors, replicas ? replicas->pos : service->pos,
+		             "'%s' needs a list of machines, such as 'replicas: [a1, b1]'", name);
+		return;
+	}
+	YAML_EACH(replica, replicas)
+		check_replica(assigned, replica, errors);
+}
+
+void check_choices(const struct assignment *a, const struct yaml_node *answer,
+                   struct diag_list *errors)
+{
+	const struct exercise *exercise = a->model->exercise;
+
+	ARRAY_EACH(assigned, exercise->services, exercise->nservices)
+		check_service(a, assigned, answer, errors);
+}
+
+/* With 'failover: manual' and consensus, the graded design isn't the one that the student means. */
+void check_idle_setting(const struct assignment *a, const struct yaml_node *answer,
+                        const struct diag *note, struct src_pos pos, struct diag_list *errors)
+{
+	const struct exercise *exercise = a->model->exercise;
+
+	ARRAY_EACH(assigned, exercise->services, exercise->nservices) {
+		const struct yaml_node *service = service_node(answer, a->model, assigned->service);
+
+		ARRAY_EACH(setting, assigned->settings, assigned->nsettings) {
+			const struct yaml_node *value = yaml_get(service, setting->key);
+
+			if (value && is_same_position(value->pos, pos))
+				diag_hint(errors, answer_error(errors, pos, "%s", note->message),
+				          "choose another value, or a system that uses it");
+		}
+	}
+}
+
+/* ---- machines ---- */
+
+struct machine_owner { uint32_t service, shard; bool is_used; };
+
+/* A replica on a whole zone would survive the failure of any machine, and cost only one. */
+static void claim_machines(const struct model *m, uint32_t shard, struct machine_owner *uses,
+                           struct src_pos pos, struct diag_list *errors)
+{
+	uint32_t service = model_service_of(m, shard);
+
+	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard)) {
+		struct machine_owner *use = &uses[*d];
+
+		if (has_children(m, *d))
+			answer_error(errors, pos, "'%s' is not a machine: choose one inside it",
+			             place_name(m, *d));
+		else if (use->is_used && (use->service != service || use->shard == shard))
+			answer_error(errors, pos,
+			             "'%s' already has a replica of '%s': each replica needs its own machine",
+			             place_name(m, *d), name_of(m, use->service));
+		*use = (struct machine_owner){.service = service, .shard = shard, .is_used = true};
+	}
+}
+
+void check_machines(const struct model *m, const struct yaml_node *answer,
+                    struct diag_list *errors)
+{
+	CLEANUP(free_pointer) struct machine_owner *uses = xcalloc(m->ndomains, sizeof(*uses));
+	uint32_t nown = count_own_services(m);
+
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		uint32_t service = model_service_of(m, shard);
+
+		if (service >= nown || assigned_service(m, service))
+			continue;
+		ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
+			uses[*d] = (struct machine_owner){.service = service, .shard = shard, .is_used = true};
+	}
+	ARRAY_EACH(assigned, m->exercise->services, m->exercise->nservices) {
+		const struct service *sv = &m->services[assigned->service];
+		struct src_pos pos = yaml_get(service_node(answer, m, assigned->service), "replicas")->pos;
+
+		for (uint32_t i = 0; i < sv->nshards; i++)
+			claim_machines(m, sv->first_shard + i, uses, pos, errors);
+	}
+}

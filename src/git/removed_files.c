@@ -1,0 +1,173 @@
+/* removed_files - finds the files of a git revision that were renamed or deleted since */
+#include "git/removed_files.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/path.h"
+#include "base/table.h"
+#include "git/git.h"
+
+/* number of deleted files to read, those with the most similar names first */
+#define MOST_READ 100
+#define SAME_FILE 90   /* percent of the text; the search stops at such a file */
+#define RENAMED_FILE 50
+#define MOVED_FILE 20  /* for files that kept their name and moved to another directory */
+
+/* ---- similarity of texts ---- */
+
+/* Returns the length of the first line of a text, with its line ending. */
+static size_t first_line_length(const char *text, size_t len)
+{
+	const char *end = memchr(text, '\n', len);
+
+	return end ? (size_t)(end - text) + 1 : len;
+}
+
+/* Returns the size of the common lines, in percent of the larger text. */
+static unsigned percent_shared(const char *a, size_t a_len, const char *b, size_t b_len)
+{
+	CLEANUP(table_release) struct table index = {0}; /* index in `left`, by hash */
+	CLEANUP(vec_release) VEC(uint32_t) left = {0};   /* how many equal lines only `a` has so far */
+	size_t shared = 0, larger = a_len > b_len ? a_len : b_len;
+
+	for (size_t at = 0, n; at < a_len; at += n) {
+		n = first_line_length(a + at, a_len - at);
+		uint32_t i = table_find_or_add(&index, hash_bytes(a + at, n), (uint32_t)left.len);
+		if (i == left.len)
+			vec_push(&left, 0);
+		left.at[i]++;
+	}
+	for (size_t at = 0, n; at < b_len; at += n) {
+		n = first_line_length(b + at, b_len - at);
+		uint32_t entry = table_first(&index, hash_bytes(b + at, n));
+		if (entry == TABLE_END || !left.at[table_value(&index, entry)])
+			continue;
+		left.at[table_value(&index, entry)]--;
+		shared += n;
+	}
+	return larger ? (unsigned)((double)shared * 100 / (double)larger) : 100;
+}
+
+/* ---- candidates ---- */
+
+struct removed_file { const char *path; size_t alike; };
+typedef VEC(struct removed_file) removed_list;
+
+/* Returns the length of the common end of both paths. A renamed directory keeps the names in it. */
+static size_t common_end(const char *a, const char *b)
+{
+	size_t i = strlen(a), j = strlen(b), n = 0;
+
+	while (i && j && a[--i] == b[--j])
+		n++;
+	return n;
+}
+
+static int compare_similarity(const void *a, const void *b)
+{
+	const struct removed_file *x = a, *y = b;
+
+	return x->alike != y->alike ? (x->alike < y->alike) - (x->alike > y->alike) :
+	                              strcmp(x->path, y->path);
+}
+
+/* ".yml" counts as ".yaml". */
+static const char *extension_of(const char *path)
+{
+	const char *dot = strrchr(path_file_name(path), '.');
+
+	return is_yaml_file(path) ? ".yaml" : dot ? dot : "";
+}
+
+/* Lists deleted files of the revision that have the same extension. */
+static void list_removed(const struct git_repository *r, const char *listing, size_t len,
+                         struct arena *a, removed_list *ret)
+{
+	const char *extension = extension_of(r->path);
+
+	for (size_t at = 0; at < len; at += strlen(listing + at) + 1) {
+		const char *path = listing + at;
+		struct stat st;
+
+		if (!strcmp(extension_of(path), extension) &&
+		    lstat(arena_printf(a, "%s/%s", r->top, path), &st) != 0)
+			vec_push(ret, (struct removed_file){path, common_end(path, r->path)});
+	}
+	vec_sort(ret, compare_similarity);
+}
+
+/* ---- choosing a candidate ---- */
+
+static bool have_same_stem(const char *a, const char *b)
+{
+	const char *dot = strrchr(a, '.');
+
+	return dot ? !strncmp(a, b, (size_t)(dot - a) + 1) && strrchr(b, '.') == b + (dot - a) :
+	             !strcmp(a, b);
+}
+
+static bool choose_candidate(const removed_list *candidates, const struct git_repository *r,
+                             const char *revision, const struct source *now, struct arena *a,
+                             struct git_file *ret)
+{
+	unsigned best = 0;
+
+	for (size_t i = 0; i < candidates->len && i < MOST_READ && best < SAME_FILE; i++) {
+		const char *path = git_name_of(r, candidates->at[i].path, a);
+		bool moved = have_same_stem(path_file_name(path), path_file_name(r->path));
+		struct git_file file = {0};
+		unsigned shared = 0;
+
+		if (git_show(revision, path, a, &file) == GIT_FOUND)
+			shared = percent_shared(file.text.text, file.text.len, now->text, now->len);
+		if (shared >= (moved ? MOVED_FILE : RENAMED_FILE) && shared > best) {
+			git_file_release(ret);
+			*ret = file;
+			best = shared;
+		} else {
+			git_file_release(&file);
+		}
+	}
+	return best > 0;
+}
+
+bool git_find_renamed(const char *revision, const struct source *now, struct arena *a,
+                      struct git_file *ret)
+{
+	CLEANUP(sb_release) struct strbuf listing = {0}, why = {0};
+	CLEANUP(vec_release) removed_list candidates = {0};
+	struct git_repository r;
+
+	if (!git_repository_of(now->name, a, &r, &why) ||
+	    !git_run(&r, (const char *[]){"ls-tree", "-r", "-z", "--name-only", revision, NULL}, &listing,
+	             &why))
+		return false;
+	list_removed(&r, sb_text(&listing), listing.len, a, &candidates);
+	return choose_candidate(&candidates, &r, revision, now, a, ret);
+}
+
+/* ---- deleted files ---- */
+
+void git_list_deleted(const char *revision, const char *directory, struct arena *arena,
+                      word_list *ret)
+{
+	CLEANUP(sb_release) struct strbuf listing = {0}, why = {0};
+	const char *slash = directory[strlen(directory) - 1] == '/' ? "" : "/";
+
+	if (!git_run(&(struct git_repository){.top = directory},
+	             (const char *[]){"ls-tree", "-r", "-z", "--name-only", revision, NULL}, &listing,
+	             &why))
+		return;
+	for (size_t at = 0; at < listing.len; at += strlen(listing.text + at) + 1) {
+		const char *name = listing.text + at;
+		struct stat st;
+
+		if (*name == '.' || strstr(name, "/.") || !is_yaml_file(name))
+			continue;
+		const char *path = arena_printf(arena, "%s%s%s", directory, slash, name);
+
+		if (lstat(path, &st) != 0)
+			vec_push(ret, path);
+	}
+}

@@ -1,0 +1,295 @@
+/*
+ * inventory - the data that an inventory needs only while it is filled, and the steps that finish
+ * it
+ */
+#ifndef IMPORT_INVENTORY_INVENTORY_P_H
+#define IMPORT_INVENTORY_INVENTORY_P_H
+
+#include <string.h>
+
+#include "import/member_reports_p.h"
+#include "import/reader_p.h"
+
+/* An output that only shows whether a server is up. `refused`: why it isn't enough, or NULL. */
+struct server_answer {
+	const struct kind *kind;
+	const char *server, *refused;
+	struct src_pos pos;
+	bool up;
+};
+
+/* Reports an empty output. `failed`: it has no text at all, so the command probably failed. */
+void report_empty(struct inventory *inv, struct src_pos pos, bool failed);
+/* Reports a known format that can't be imported, for example because it has no locations. */
+void report_refused(struct inventory *inv, const struct kind *kind, const char *why,
+                    struct src_pos pos);
+
+/* ---- inventory_work: data that is needed only until inventory_finish() returns ---- */
+
+struct kind_memory { const struct kind *kind; void *memory; };
+struct end_callback { struct reader r; void (*finish)(struct reader *r); };
+struct alias { const char *name; uint32_t machine; };
+struct pod { uint32_t machine, service; };
+struct pod_name { const char *name; uint32_t pod; };
+struct ordered_level { uint32_t level; uint16_t source; }; /* levels in the order of an export */
+struct named_machine { uint32_t machine; uint16_t source; uint32_t flags; const char *host; };
+struct counted_note { const char *text; uint64_t n; struct src_pos pos; uint32_t order; };
+struct paged_list { /* all pages of a list: see inv_add_page() */
+	struct found_doubt doubt;
+	uint64_t rows, total;
+	bool continues, ends;
+};
+/* feeds: the machine stays up as long as one of the domains that feed it does */
+struct shared_link { uint32_t next, shared; bool feeds; };
+struct found_dependency { const struct kind *kind; const char *service, *mode; };
+struct member_view { struct slice self; uint64_t state; struct src_pos pos; };
+struct needed_store { const struct kind *kind; struct src_pos pos; };
+struct log_sample { /* what a member said about its log */
+	uint64_t end;
+	bool has_advanced; /* between any two samples so far */
+};
+struct unplaced_disk { /* see inv_add_disk() */
+	const char *name, *address;
+	struct src_pos pos;
+	double capacity, used;
+};
+
+struct read_output { /* an output that was read; see reader.source */
+	const struct kind *kind;
+	const struct export_shape *shape;
+	const char *relative; /* see struct reader */
+	uint32_t kind_bit; /* the same for all outputs of its kind */
+	const char *file;
+	struct slice text;
+	struct text_locator locator;
+	struct src_pos pos;
+	bool topology; /* given with --topology */
+	bool located;  /* has locations */
+	bool unread;   /* a table without a readable row */
+	bool zones;    /* its racks are zones: see turn_racks_into_zones() */
+	bool stateless; /* doesn't show which machines were down */
+	bool shows_all_up; /* see inv_shows_all_up() */
+	bool lists_all_up; /* see inv_lists_all_up() */
+	bool auxiliary; /* is about other machines than those with data, such as controllers */
+	bool view;      /* what one member sees: others can see something else at the same time */
+};
+
+struct inventory_work {
+	struct table machine_index, number_index, alias_index, service_index, shard_index, shared_index;
+	VEC(struct shared_link) shared_links;
+	VEC(struct alias) aliases, printed_ids;
+	VEC(struct pod) pods;
+	VEC(struct pod_name) pod_names;
+	VEC(struct ordered_level) ordered_levels;
+	/*
+	 * set once a replica doesn't follow its shard; `replica_shards` then has the shard of each
+	 * replica
+	 */
+	bool replicas_unordered;
+	VEC(uint32_t) replica_shards;
+	VEC(struct counted_note) notes; /* guesses that can't be too favorable */
+	uint32_t raised;                /* number of notes and doubts so far */
+	VEC(struct paged_list) paged_lists;
+	struct table page_index;
+	unsigned unseen; /* the number of the last member of inv_unseen_member() */
+	VEC(struct found_dependency) dependencies;
+	VEC(struct needed_store) needed_stores;
+	VEC(struct unplaced_disk) disks;
+	/* an entry for each machine and output that names it, with its state there */
+	VEC(struct named_machine) named_machines;
+	VEC(const struct kind *) service_kinds;
+	VEC(struct kind_memory) memories;
+	VEC(struct end_callback) end_callbacks;
+	VEC(struct read_output) sources;
+	VEC(struct cleaned *) cleaned; /* one for each export */
+	VEC(struct server_answer) answers;
+	VEC(struct member_view) views;
+	VEC(struct member_report) reports;
+	/* for live_outputs.earlier_sample */
+	VEC(struct log_sample) samples;
+	struct table sample_index;
+	/* how often exports named a machine, except for replicas, or a shard that was unavailable */
+	uint64_t mentions;
+};
+
+static inline bool is_topology(const struct inventory_work *w, uint16_t source)
+{
+	return w->sources.at[source].topology;
+}
+
+/* Returns whether members were asked twice. */
+static inline bool has_two_samples(const struct inventory *inv)
+{
+	return inv->options.live && inv->options.live->earlier_sample;
+}
+
+/* Returns the label of a machine for a level, or NULL. */
+static inline struct found_label *find_machine_label(struct inventory *inv, uint32_t machine,
+                                                     uint32_t level)
+{
+	uint32_t l = inv->machines.at[machine].labels;
+
+	while (l != NOTHING && inv->labels.at[l].level != level)
+		l = inv->labels.at[l].next;
+	return l == NOTHING ? NULL : &inv->labels.at[l];
+}
+/* Adds a label that the machine doesn't have yet. */
+void add_machine_label(struct inventory *inv, uint32_t machine, struct found_label label);
+/* Returns the index of a level. Adds it if it is new. */
+uint32_t level_number(struct inventory *inv, const char *name);
+/* Counts a doubt, and returns it. Those with the same form, kind, key and value are one. */
+struct found_doubt *add_doubt(struct inventory *inv, struct found_doubt doubt);
+void release_doubt(struct found_doubt *d);
+/* Removes the doubts for which the condition, which can use `d`, holds. */
+#define REMOVE_DOUBTS(d, inv, condition) \
+	VEC_KEEP(d, &(inv)->doubts, !(condition) || (release_doubt(d), false))
+extern const struct doubt_form states_not_shown; /* no output of a kind has states */
+/* Raises a doubt for each of the kind's `fields` that the text of an output lacks. */
+void check_required_fields(struct reader *r, struct slice text);
+/* Settles guesses about states by what other exports saw. */
+void compare_states(struct inventory *inv);
+/* Returns whether the scenario 'as-found' begins with a machine down. */
+static inline bool starts_down(const struct found_machine *m)
+{
+	return m->flags & (FOUND_DOWN | FOUND_SUSPECT);
+}
+/*
+ * The same as count_note(), for other positions. That of a shard is only computed if it is needed.
+ */
+void count_note_at(struct inventory *inv, struct src_pos pos, const char *code, const char *text);
+void count_shard_note(struct inventory *inv, const struct found_shard *g, const char *code,
+                      const char *text);
+/* Counts a machine whose location in --topology differs from its own export. */
+void note_location_override(struct inventory *inv, struct src_pos pos);
+/* Returns the position of a shard. It is computed on demand because few are needed. */
+static inline struct src_pos position_of_shard(struct inventory *inv, const struct found_shard *g)
+{
+	return locate_text(&inv->work->sources.at[g->source].locator, (struct slice){g->at, g->len});
+}
+/* Returns the name with characters replaced that names in a file can't have. */
+const char *make_valid_name(struct inventory *inv, const char *name, struct src_pos pos);
+bool is_valid_name(const char *name);
+
+/* Makes the replicas of each shard adjacent, from `first` on. */
+void gather_replicas(struct inventory *inv);
+/* Returns the index after the last replica of a shard. Call gather_replicas() first. */
+static inline uint32_t end_of_replicas(const struct inventory *inv, size_t shard)
+{
+	return shard + 1 < inv->shards.len ? inv->shards.at[shard + 1].first :
+	                                     (uint32_t)inv->replicas.len;
+}
+void copy_shared_links(struct inventory *inv, uint32_t machine, uint32_t host);
+
+/* ---- host_names.c, machines.c, levels.c, disks.c, shards.c ---- */
+
+/* Returns whether a name is an address, perhaps with a port. */
+static inline bool is_address(const char *name)
+{
+	return strchr(name, ':') || !name[strspn(name, "0123456789.")];
+}
+/*
+ * Compares host names. '.' sorts before all other characters, so that "db1" is followed by the
+ * names that continue it with a domain.
+ */
+int compare_host_names(const char *a, const char *b);
+/* Returns whether `longer` is `text` followed by a domain, such as "db1.example.net" for "db1". */
+bool continues_with_domain(const char *longer, const char *text);
+/* Returns whether two names can belong to one machine, such as "db1" and "db1.example.net". */
+bool can_be_same_host(const char *a, const char *b);
+/*
+ * Returns whether `dependency` refers to this service. `dependency` is a dependency of other
+ * services.
+ */
+bool is_dependency(const struct inventory *inv, uint32_t service,
+                   const struct found_dependency *dependency);
+/* Returns whether the other services of its kind depend on a service, which has no user data. */
+bool is_coordinator(const struct inventory *inv, uint32_t service);
+/* Adds what is known about the disk of another entry of the machine, or of its host. */
+void copy_disk(struct inventory *inv, uint32_t machine, uint32_t other);
+/* Returns the machine with this name, or NOTHING. Doesn't look for aliases. */
+uint32_t machine_named(const struct inventory *inv, struct slice name);
+/* Returns whether a name, an address or a URL, which can be NULL, can belong to a host. */
+bool has_host(const char *name, const char *host);
+/* Returns the machine that also has this name, or NOTHING. */
+uint32_t machine_with_alias(const struct inventory *inv, const char *name);
+/* Sets `ret` to a reader for the first export of a kind. Returns false if there is none. */
+bool reader_of_kind(struct inventory *inv, const char *kind, struct reader *ret);
+/* Returns whether two outputs are in one file, and in the same format. */
+static inline bool are_repeated(const struct inventory *inv, uint16_t a, uint16_t b)
+{
+	const struct read_output *x = &inv->work->sources.at[a], *y = &inv->work->sources.at[b];
+
+	return a != b && x->shape == y->shape && x->pos.file == y->pos.file && !x->topology && !x->view;
+}
+/*
+ * Reports as an error that two outputs of one command contradict each other about `name`, such as
+ * "leads in only one of them".
+ */
+void report_repeated(struct inventory *inv, struct src_pos first, struct src_pos second,
+                     const char *name, const char *difference);
+/*
+ * Reports a member whose own view of the cluster is in a file twice, and is not the same: the
+ * cluster has changed meanwhile. `self` identifies the member, and `state` is a hash of its view.
+ */
+void report_other_view(struct reader *r, struct slice self, uint64_t state, struct slice where,
+                       const char *name, const char *difference);
+
+/* ---- named_servers.c ---- */
+
+typedef VEC(uint32_t) machine_list;
+
+/* Returns whether the server with this name was asked in vain, so that it counts as down. */
+bool has_no_answer(const struct inventory *inv, const char *name);
+/* Finds the machines with this address. If one has the same port, too, it is the only one. */
+void find_machines_at(struct inventory *inv, const char *server, machine_list *ret);
+/* A server that doesn't answer can still be up for the others, whatever they say about it. */
+void doubt_silent_machine(struct inventory *inv, uint32_t machine);
+/* For a kind with `local`, whose healthy members can be silent: the state is unknown. */
+void doubt_unreachable_machine(struct reader *r, uint32_t machine);
+/* Adds a server that serves nothing as a member, if its system drops those from its lists. */
+void add_dropped_member(struct inventory *inv, const char *server);
+
+/* ---- the steps of inventory_finish(), in this order ---- */
+
+/*
+ * Returns whether a machine or a shard differs between two outputs of one command, after reporting
+ * it as an error.
+ */
+bool report_repeated_states(struct inventory *inv);
+/*
+ * Returns whether outputs of one kind are from different clusters, after reporting it as an error.
+ */
+bool report_other_clusters(struct inventory *inv);
+/* adds members that only earlier exports have: see import_options.earlier */
+void add_missing_members(struct inventory *inv);
+void mark_named_servers(struct inventory *inv); /* by whether they answered the exports' commands */
+void apply_own_answers(struct inventory *inv);
+void compare_positions(struct inventory *inv);
+/* a system that removes failed voters needs fewer votes only after it has noticed the failure */
+void keep_unnoticed_votes(struct inventory *inv);
+void list_trusted_facts(struct inventory *inv);
+void save_members(struct inventory *inv); /* sets `members`, with those that were added */
+void add_asked_hosts(struct inventory *inv); /* see live_outputs.hosts */
+void place_disks(struct inventory *inv); /* finds the machines of inv_add_disk() */
+/* turns racks into zones if another export has zones with these names */
+void turn_racks_into_zones(struct inventory *inv);
+/* merges machines that several exports name, and finds out which were down */
+void match_machines(struct inventory *inv);
+void join_spellings(struct inventory *inv); /* a part of it: "n2" and "N2.example.com" */
+/* raises doubts about members that are down in only some outputs, or for a minority */
+void doubt_disputes(struct inventory *inv);
+/* sorts levels, and turns racks with names of cloud zones into zones */
+void choose_levels(struct inventory *inv);
+/* builds the tree of domains, and makes names unique */
+bool build_domains(struct inventory *inv);
+void list_server_names(struct inventory *inv); /* adds the user's to `other_names` */
+void find_disks(struct inventory *inv); /* sets the capacity and the use of domains */
+void resolve_shared_domains(struct inventory *inv); /* finds the members of shared domains */
+bool finish_shards(struct inventory *inv);
+void report_missing_locations(struct inventory *inv); /* reports machines without a location */
+void doubt_unknown_states(struct inventory *inv);
+void doubt_gaps(struct inventory *inv); /* raises doubts about missing rows, pages and outputs */
+void doubt_members_of_one_host(struct inventory *inv);
+void finish_doubts(struct inventory *inv); /* sets their final fields, and reports them */
+
+#endif

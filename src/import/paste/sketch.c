@@ -1,0 +1,147 @@
+/* sketch - drafts a placement file from an output that people paste, but that can't be checked */
+#include "import/paste/sketch.h"
+
+#include "import/paste/prompts_p.h"
+#include "import/paste/usual_pastes_p.h"
+#include "import/text/lines_p.h"
+
+#define MOST_MEMBERS 100u /* a larger draft is no help in a message */
+
+struct sketch {
+	const struct usual_paste *paste;
+	struct pasted_members members;
+	struct arena *arena;
+	VEC(const char *) lines;
+};
+
+/* ---- members ---- */
+
+/* Replaces what would need quotes in YAML or in a shell. */
+static struct slice plain_name(struct sketch *s, struct slice name)
+{
+	char *plain = arena_strndup(s->arena, name.at, name.len);
+
+	for (size_t i = 0; i < name.len; i++)
+		if (!plain[i] || !is_word_with_signs((struct slice){plain + i, 1}, "._-"))
+			plain[i] = '_';
+	return slice_of(plain);
+}
+
+/* Returns false if there are too many. */
+static bool read_pasted_members(struct sketch *s, struct slice text)
+{
+	struct pasted_members *m = &s->members;
+
+	for (struct text_lines lines = lines_of(text);
+	     m->all.len <= MOST_MEMBERS && lines_next(&lines);)
+		if (slice_trim(lines.now).len)
+			s->paste->read_line(m, slice_trim(lines.now));
+	for (unsigned i = 1; i <= m->unlisted && m->all.len <= MOST_MEMBERS; i++)
+		vec_push(&m->all, (struct pasted_member){
+							  .name = slice_of(arena_printf(s->arena, "unlisted-%u", i)),
+							  .is_down = true,
+						  });
+	VEC_EACH(member, &m->all) {
+		member->name = plain_name(s, member->name.len ? member->name : slice_of("unnamed"));
+		member->service = member->service.len ? plain_name(s, member->service) :
+		                                        slice_of(s->paste->service);
+	}
+	return m->all.len <= MOST_MEMBERS;
+}
+
+/* Lists each machine once, or only those with a member that is down. */
+static const char *list_machines(struct sketch *s, bool only_down, const char *separator)
+{
+	CLEANUP(sb_release) struct strbuf list = {0};
+
+	VEC_EACH(member, &s->members.all) {
+		bool is_new = !only_down || member->is_down;
+
+		for (const struct pasted_member *other = s->members.all.at; other < member; other++)
+			is_new &= !slice_equal(other->name, member->name) || (only_down && !other->is_down);
+		if (is_new)
+			sb_addf(&list, "%s%s", list.len ? separator : "", member->name.at);
+	}
+	return arena_strdup(s->arena, sb_text(&list));
+}
+
+/* ---- the draft ---- */
+
+static void add_replicas(struct strbuf *list, const struct sketch *s, struct slice service,
+                         bool leads)
+{
+	VEC_EACH(member, &s->members.all) {
+		if (member->leads != leads || !slice_equal(member->service, service))
+			continue;
+		sb_add(list, list->len ? ", " : "");
+		sb_addf(list, member->is_witness ? "{at: %s, role: witness}" : "%s", member->name.at);
+	}
+}
+
+static void add_service_line(struct sketch *s, struct slice service)
+{
+	CLEANUP(sb_release) struct strbuf replicas = {0};
+
+	add_replicas(&replicas, s, service, true);
+	add_replicas(&replicas, s, service, false);
+	vec_push(&s->lines, arena_printf(s->arena, "  %s: {%s, replicas: [%s]}", service.at,
+	                                 s->paste->keys, sb_text(&replicas)));
+}
+
+static void add_draft(struct sketch *s)
+{
+	vec_push(&s->lines, arena_printf(s->arena, "%s is only enough for a draft:",
+	                                 s->paste->is_foreign ? "it" : s->paste->what));
+	vec_push(&s->lines, "faultline: 1");
+	vec_push(&s->lines, "levels: [node]");
+	vec_push(&s->lines, arena_printf(s->arena, "topology: [%s]", list_machines(s, false, ", ")));
+	vec_push(&s->lines, "services:");
+	VEC_EACH(member, &s->members.all) {
+		const struct pasted_member *first = s->members.all.at;
+
+		while (!slice_equal(first->service, member->service))
+			first++;
+		if (first == member)
+			add_service_line(s, member->service);
+	}
+}
+
+static void describe_sketch(struct sketch *s, struct diag *d)
+{
+	const char *down = list_machines(s, true, " ");
+	const char *run = *down ? arena_printf(s->arena, "whatif cluster.yaml kill %s", down) :
+	                          "check cluster.yaml";
+	const char *advice = arena_printf(s->arena,
+	                                  "save the draft as cluster.yaml, %s, and run: faultline %s",
+	                                  s->paste->to_check, run);
+
+	if (*down)
+		vec_push(&s->lines,
+		         arena_printf(s->arena, "it shows failures on %s", list_machines(s, true, ", ")));
+	add_draft(s);
+	vec_push(&s->lines, NULL);
+	d->details = arena_copy(s->arena, s->lines.at, s->lines.len * sizeof(*s->lines.at));
+	if (d->hint)
+		d->alternative = advice;
+	else
+		d->hint = advice;
+}
+
+void diag_add_sketch(struct diag_list *diags, struct diag *d, const char *text, size_t len)
+{
+	struct sketch s = {.paste = find_usual_paste((struct slice){text, len}),
+	                   .arena = &diags->arena};
+
+	if (s.paste && s.paste->kind)
+		diag_hint(diags, d, "'faultline import --how %s' shows what to run", s.paste->kind);
+	if (s.paste && read_pasted_members(&s, (struct slice){text, len}))
+		describe_sketch(&s, d);
+	free_all(s.members.all.at, s.lines.at);
+}
+
+const char *sketched_command_of(const char *product)
+{
+	if (slice_is_like_any(slice_of(product), "proxmox|proxmox-ha|proxmox-ve|pve|pvecm"))
+		return "pvecm status";
+	return slice_is_like(slice_of(product), "repmgr") ? "repmgr cluster show" : NULL;
+}

@@ -1,0 +1,31 @@
+/* usual_pastes - finds the members in outputs that people paste, but that can't be checked */
+#ifndef IMPORT_PASTE_USUAL_PASTES_P_H
+#define IMPORT_PASTE_USUAL_PASTES_P_H
+
+#include "import/text/slice_p.h"
+
+struct pasted_member {
+	struct slice name;
+	struct slice service; /* empty: that of the paste */
+	bool leads, is_witness, is_down;
+};
+struct pasted_members {
+	VEC(struct pasted_member) all;
+	struct slice heading; /* what the next lines belong to */
+	uint64_t unlisted;    /* members that are only counted, because they are down */
+};
+
+struct usual_paste {
+	const char *what;     /* "the status of a Proxmox VE cluster" */
+	const char *marks[2]; /* a line begins with the first one, and the text has the second one */
+	void (*read_line)(struct pasted_members *m, struct slice line);
+	const char *service, *keys; /* of the draft */
+	const char *to_check;       /* what the draft guesses or lacks; an imperative */
+	bool is_foreign;            /* no importer recognizes it */
+	const char *kind;           /* the importer for other outputs of its product, or NULL */
+};
+
+/* Returns what a text is, or NULL. */
+const struct usual_paste *find_usual_paste(struct slice text);
+
+#endif

@@ -1,0 +1,100 @@
+/*
+ * kubernetes - what all exports of Kubernetes show about workloads. kubernetes.c reads them, and
+ * kubernetes_workloads.c makes shards of their pods after all files are read.
+ */
+#ifndef IMPORT_READERS_KUBERNETES_P_H
+#define IMPORT_READERS_KUBERNETES_P_H
+
+#include "import/reader_p.h"
+#include "import/readers/kubernetes_budgets_p.h"
+#include "kubernetes/pods/drain_facts.h"
+#include "kubernetes/pods/pods_needed.h"
+
+/* What the containers of a pod show. */
+struct kube_system {
+	const char *members; /* a system that has each pod as a member, or NULL */
+	const char *divided; /* a system that divides its data among the pods, or NULL */
+	const char *importer;       /* of that system, or NULL */
+	struct data_copies data;    /* of that system, without texts; its quorum is 0 if unknown */
+	const char *without_leader; /* see struct pod_signs */
+	const struct pod_signs *grouped; /* of a system whose workloads can form a group; or NULL */
+	enum cordon_reaction on_cordon;
+	bool explains_data;  /* the rules of `members` cover all that the pod keeps */
+	bool is_arbiter, has_no_data;
+};
+extern const struct kube_system kube_etcd; /* of a control plane */
+
+/*
+ * `containers` is the position of their list in the JSON that `r` reads. `labels` is as in struct
+ * kube_pod.
+ */
+struct kube_system kube_read_system(const struct reader *r, struct slice containers,
+                                    struct slice labels, const slice_list *claims);
+
+/* A pod of a workload that is imported. */
+struct kube_member {
+	uint32_t service, node;
+	struct slice name, where;
+	struct slice set;      /* the name of its owner */
+	uint32_t ordinal;      /* its number in a StatefulSet, or NOTHING */
+	enum seen_state state; /* SEEN_UP: it is ready */
+	uint32_t pod;          /* from kube_add_pod(), or NOTHING */
+	struct kube_system system;
+	bool is_stateless;     /* its owner, such as a Deployment, shows that it keeps no data */
+	bool has_status, is_scheduled, leads, has_data_on_host;
+	bool is_of_control_plane;
+};
+
+struct kube_set {
+	struct slice name, space, where;
+	struct slice service;     /* the name of the one that has its pods */
+	uint64_t first, replicas; /* the numbers of its pods */
+	uint64_t ready;
+};
+
+enum { KUBE_ROLE_ETCD = 1, KUBE_ROLE_SERVER = 2 };
+struct kube_node {
+	struct reader *r; /* of its export */
+	struct slice name, where;
+	uint32_t machine;
+	unsigned roles;
+};
+typedef VEC(struct kube_node) kube_node_list;
+
+/*
+ * Returns the name of the service for a workload: "zk.shop". Arbiters are in that of their set, and
+ * the workloads of a group share one. `labels` is as in struct kube_pod.
+ */
+struct slice kube_workload_name(struct reader *r, struct slice workload, struct slice space,
+                                const struct kube_system *system, struct slice labels);
+void kube_note_node(struct reader *r, struct kube_node node);
+/* `ready` is the status of the condition Ready, or the word in the table of nodes. */
+void kube_set_node_state(struct reader *r, uint32_t node, struct slice ready, struct slice where);
+/* Call it for each pod, also for those that are skipped. */
+void kube_note_namespace(struct reader *r, struct slice space);
+/* These copy their arguments. `claims` are the names of the pod's persistent volume claims. */
+void kube_add_member(struct reader *r, const struct kube_member *m, const slice_list *claims);
+void kube_add_set(struct reader *r, const struct kube_set *set);
+/* Returns the number of the pod, or NOTHING if only locations are read. */
+uint32_t kube_note_pod(struct reader *r, struct kube_pod pod);
+/* `where` is the position of a PodDisruptionBudget in the JSON that `r` reads. */
+void kube_add_budget(struct reader *r, struct slice where);
+void kube_release(void *memory);
+
+/* ---- kubernetes_control_plane.c ---- */
+
+/* Returns the role that a label gives a node, or 0. */
+unsigned kube_role_of_label(struct slice key, struct slice value);
+/* Returns the member of etcd on a node that has its role, but no pod for it. */
+struct kube_member kube_etcd_member(const struct kube_node *node);
+/* Adds the API servers as a service if some aren't on `etcd_nodes`. */
+void kube_add_api_servers(const kube_node_list *nodes, struct table *etcd_nodes);
+
+/* ---- kubernetes_evictions.c ---- */
+
+/* `name` must live as long as the inventory. */
+void kube_add_drain_fact(struct reader *r, uint32_t node, enum drain_fact fact, const char *name);
+/* States what drains do to pods. Call it once, after kube_match_budgets(). */
+void kube_state_evictions(const struct kube_budgets *b);
+
+#endif

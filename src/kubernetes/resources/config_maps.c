@@ -1,0 +1,115 @@
+/* config_maps - finds out from the configuration of a workload whether its pods vote */
+#include <string.h>
+
+#include "base/ascii.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "kubernetes/workloads_p.h"
+#include "systems/catalog.h"
+
+/* ---- the text of the configuration ---- */
+
+static void add_without_comments(struct strbuf *sb, const char *text)
+{
+	while (text && *text) {
+		const size_t len = strcspn(text, "\n");
+		const char *first = text + strspn(text, " \t");
+
+		if (*first != '#' && strncmp(first, "//", 2) != 0)
+			sb_addn(sb, text, len);
+		sb_addc(sb, '\n');
+		text += len + (text[len] == '\n');
+	}
+}
+
+bool mounts_config(const struct workload *w, const char *name)
+{
+	YAML_EACH(v, w->mounted) {
+		if (yaml_is(yaml_path(v, "configMap.name"), name))
+			return true;
+		YAML_EACH(s, yaml_path(v, "projected.sources"))
+			if (yaml_is(yaml_path(s, "configMap.name"), name))
+				return true;
+	}
+	return false;
+}
+
+static void add_config_maps(struct strbuf *sb, const struct manifests *m, const struct workload *w)
+{
+	VEC_EACH(map, &m->config_maps) {
+		if (!may_be_in_space(w, map->space, map->names_no_space) || !mounts_config(w, map->name) ||
+		    m->files.at[map->file].scope != m->files.at[w->result.file].scope)
+			continue;
+		YAML_EACH(key, yaml_get(map->node, "data"))
+			add_without_comments(sb, yaml_text(key->value));
+	}
+}
+
+static void add_variables(struct strbuf *sb, const struct workload *w)
+{
+	YAML_EACH(container, w->containers)
+		YAML_EACH(variable, yaml_get(container, "env"))
+			add_without_comments(sb, yaml_text(yaml_get(variable, "value")));
+}
+
+void sb_add_configuration(struct strbuf *sb, const struct manifests *m, const struct workload *w)
+{
+	add_config_maps(sb, m, w);
+	add_variables(sb, w);
+	YAML_EACH(container, w->containers) {
+		YAML_EACH(word, yaml_get(container, "command"))
+			add_without_comments(sb, yaml_text(word));
+		YAML_EACH(word, yaml_get(container, "args"))
+			add_without_comments(sb, yaml_text(word));
+	}
+}
+
+/* ---- JetStream, which elects leaders, unlike the rest of NATS ---- */
+
+#define JETSTREAM "jetstream"
+
+/* Whether the text behind a key is a value that enables it: " {...}", ": true", "\": {...}". */
+static bool is_enabling(const char *text)
+{
+	static const char *const on[] = {"{", "true", "enable", "yes", "on", NULL};
+	const char *value = text + strspn(text, "\" \t\r\n:=");
+
+	for (const char *const *word = on; *word; word++)
+		if (!ascii_ncasecmp(value, *word, strlen(*word)))
+			return value > text || *value == '{';
+	return false;
+}
+
+static bool enables_jetstream(const char *config)
+{
+	for (const char *at = config; (at = strstr(at, JETSTREAM)); at += strlen(JETSTREAM)) {
+		bool is_key = at == config || strchr(" \t\n\"{,;", at[-1]);
+
+		if (is_key && is_enabling(at + strlen(JETSTREAM)))
+			return true;
+	}
+	return false;
+}
+
+/* ---- all systems ---- */
+
+void apply_configuration(const struct manifests *m, struct workload *w)
+{
+	const struct pod_signs *signs = builtin_pod_signs(w->result.system);
+	const bool is_nats = is_any_of(w->result.system, JETSTREAM_SYSTEM);
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	if (!is_nats && (!signs->no_votes_with.n || w->system_is_set))
+		return;
+	add_config_maps(&text, m, w);
+	if (is_nats) {
+		if (enables_jetstream(sb_text(&text)))
+			w->need = NEEDS_MAJORITY;
+		return;
+	}
+	add_variables(&text, w);
+	if (turns_votes_off(signs, sb_text(&text))) {
+		w->need = NEEDS_ONE;
+		w->has_no_data = !yaml_first(w->claims);
+	}
+}

@@ -1,0 +1,37 @@
+/*
+ * selectors - reads labels and selectors from manifests, and explains mismatches.
+ *
+ * Texts and lists belong to an arena or to the YAML tree that they were read from.
+ */
+#ifndef KUBERNETES_RESOURCES_SELECTORS_P_H
+#define KUBERNETES_RESOURCES_SELECTORS_P_H
+
+#include <stdbool.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/strbuf.h"
+#include "kubernetes/pods/labels.h"
+#include "yaml/tree.h"
+
+/* Adds the labels of a mapping before `rest`. */
+const struct label *read_labels(struct arena *a, const struct yaml_node *mapping,
+                                const struct label *rest);
+
+/* A label selector: matchLabels and matchExpressions. */
+struct selector read_selector(struct arena *a, const struct yaml_node *node);
+/* The same from a mapping of labels, such as nodeSelector. */
+struct selector read_label_selector(struct arena *a, const struct yaml_node *labels);
+/* A list of expressions, added before `rest`. */
+struct match_expression *read_expressions(struct arena *a, const struct yaml_node *list,
+                                          struct match_expression *rest);
+/* "{matchLabels: {app: etcd, tier: store}}", as a manifest has it */
+void sb_add_selector_yaml(struct strbuf *sb, const struct selector *s);
+/*
+ * Adds why a selector doesn't match: "it asks for app=etcd, the pods have app=web". `pods`: more
+ * about them, such as " of 'db'".
+ */
+void sb_add_difference(struct strbuf *sb, const struct selector *s, const struct label *labels,
+                       const char *pods);
+
+#endif

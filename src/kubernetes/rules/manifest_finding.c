@@ -1,0 +1,67 @@
+/* manifest_finding - adds a finding about a workload */
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "kubernetes/resources/selectors_p.h"
+#include "kubernetes/workloads_p.h"
+
+struct diag *add_manifest_finding(struct manifests *m, const struct workload *w, const char *code,
+                                  enum severity severity, struct src_pos pos, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	struct diag *d = diag_vadd(m->files.at[w->result.file].diags, code, severity, pos, fmt, ap);
+	va_end(ap);
+	d->service = w->result.name;
+	if (w->template) {
+		CLEANUP(sb_release) struct strbuf from = {0};
+		const char **details = arena_alloc(&m->arena, 2 * sizeof(*details));
+
+		sb_add(&from, "from ");
+		sb_add_clean(&from, w->template, strlen(w->template));
+		details[0] = sb_to_arena(&from, &m->arena);
+		d->details = details;
+	}
+	return d;
+}
+
+void add_why(struct manifests *m, struct diag *d, const char *fmt, ...)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+	struct strbuf clean = {0};
+	size_t n = 0;
+	va_list ap;
+
+	va_start(ap, fmt);
+	sb_vaddf(&text, fmt, ap);
+	va_end(ap);
+	sb_add_clean(&clean, sb_text(&text), text.len);
+	while (d->details && d->details[n])
+		n++;
+	const char **details = arena_alloc(&m->arena, (n + 2) * sizeof(*details));
+
+	for (size_t i = 0; i < n; i++)
+		details[i] = d->details[i];
+	details[n] = sb_to_arena(&clean, &m->arena);
+	d->details = details;
+}
+
+void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice)
+{
+	struct diag_list *diags = m->files.at[w->result.file].diags;
+	CLEANUP(sb_release) struct strbuf selector = {0};
+
+	if (!advice)
+		return;
+	diag_hint(diags, d, "%s", advice);
+	sb_add_selector_yaml(&selector, &w->selector);
+	const char *at = w->selector.first ? strstr(d->hint, sb_text(&selector)) : NULL;
+	if (!at) {
+		d->cause = d->hint;
+		return;
+	}
+	d->cause = arena_printf(&diags->arena, "%.*s%s", (int)(at - d->hint), d->hint, at + selector.len);
+	d->variant = arena_printf(&diags->arena, "the selector %s", sb_text(&selector));
+}

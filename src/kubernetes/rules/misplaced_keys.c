@@ -1,0 +1,53 @@
+/* misplaced_keys - reports keys of workloads that are mistyped or in the wrong place */
+#include <fnmatch.h>
+
+#include "base/did_you_mean.h"
+#include "base/messages.h"
+#include "kubernetes/workloads_p.h"
+
+void check_keys(const struct resource *r, const struct yaml_node *mapping,
+                const char *const *known)
+{
+	YAML_EACH(k, mapping) {
+		struct suggestion s = suggest_for(yaml_text(k) ? k->text : "");
+		bool is_known = false;
+
+		for (const char *const *key = known; *key; key++) {
+			is_known |= yaml_is(k, *key);
+			suggest_offer(&s, *key);
+		}
+		if (!is_known && k->value && s.best && s.distance <= 2)
+			diag_hint(r->m->files.at[r->file].diags,
+			          add_resource_error(r, "FL020", k, MSG_IGNORED_KEY, k->text),
+			          "did you mean '%s'?", s.best);
+	}
+}
+
+/* Reports keys of a pod's spec that are elsewhere. */
+static void check_places(const struct resource *r, const struct yaml_node *mapping,
+                         const char *const *misplaced, const char *place)
+{
+	YAML_EACH(k, mapping)
+		for (const char *const *key = misplaced; *key; key++)
+			if (yaml_is(k, *key))
+				diag_hint(r->m->files.at[r->file].diags,
+				          add_resource_error(r, "FL020", k, MSG_MISPLACED_KEY, *key),
+				          "move it to %s", place);
+}
+
+void check_workload_keys(const struct resource *r, const struct yaml_node *pod)
+{
+	static const char *const spec_keys[] = {
+		"replicas", "selector", "serviceName", "template", "volumeClaimTemplates", NULL,
+	}, *const pod_keys[] = {
+		"affinity", "containers", "nodeSelector", "tolerations", "topologySpreadConstraints", NULL,
+	}, *const affinity_keys[] = {"nodeAffinity", "podAffinity", "podAntiAffinity", NULL};
+
+	check_keys(r, r->spec, spec_keys);
+	check_keys(r, pod, pod_keys);
+	check_keys(r, yaml_get(pod, "affinity"), affinity_keys);
+	check_places(r, r->spec, pod_keys, "spec.template.spec");
+	check_places(r, yaml_get(r->spec, "template"), pod_keys, "spec.template.spec");
+	check_places(r, yaml_get(pod, "affinity"), pod_keys, "spec.template.spec");
+	check_places(r, pod, affinity_keys, "spec.template.spec.affinity");
+}

@@ -1,0 +1,463 @@
+/* workload_findings - what is wrong with the placement of a single workload */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/messages.h"
+#include "base/prose.h"
+#include "base/text.h"
+#include "kubernetes/workloads_p.h"
+
+#define MOST_PODS_NAMED 5u
+
+/* ---- the rule that is too weak ---- */
+
+struct weak_rule { struct src_pos pos; const char *label; };
+
+static struct src_pos first_pos(struct src_pos a, struct src_pos b)
+{
+	return a.line ? a : b;
+}
+
+static struct weak_rule number_of_pods(const struct workload *w)
+{
+	const bool is_scaled = w->autoscaler && !w->may_have_one_pod;
+
+	return (struct weak_rule){first_pos(w->replicas_pos, w->pos),
+	                          is_scaled ? "its autoscaler sets the number of pods" : NULL};
+}
+
+static struct weak_rule find_weak_rule(const struct workload *w)
+{
+	static const char preference[] = "a preference, not a rule";
+	static const char others[] = "also counts pods of other workloads";
+	struct weak_rule weak = number_of_pods(w);
+	const struct domain_rule *s = find_constraint(w);
+
+	if (w->is_ceph_pool && w->rules.domain_rules) /* its failure domain */
+		return (struct weak_rule){first_pos(w->rules.domain_rules->pos, weak.pos), NULL};
+	if (has_no_spare_copy(w))
+		return weak;
+	if (s && w->rules.node_name)
+		return (struct weak_rule){s->pos, "nodeName bypasses this"};
+	if (s && !s->own)
+		return (struct weak_rule){s->pos, "doesn't count these pods"};
+	if (s && !s->required)
+		return (struct weak_rule){first_pos(s->mode_pos, s->pos), preference};
+	if (s)
+		return (struct weak_rule){
+			s->max_skew > 1 ? first_pos(s->skew_pos, s->pos) : s->pos, s->others ? others : NULL,
+		};
+	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next)
+		if (d->kind == RULE_APART && !d->required && d->own &&
+		    (is_zone_key(d->key) || is_key_of_level(d->key, w->required)))
+			weak = (struct weak_rule){d->pos, preference};
+	return weak;
+}
+
+/* ---- failures ---- */
+
+struct worst_domain { const char *name; uint32_t pods, placed; };
+
+/* The domain with the most pods of the example. */
+static struct worst_domain find_worst_domain(const struct manifests *m, const struct workload *w)
+{
+	const struct cluster *c = m->cluster;
+	CLEANUP(free_pointer) uint32_t *pods = xcalloc(c->nodes.len + 1, sizeof(*pods));
+	struct worst_domain worst = {.name = ""};
+
+	for (size_t i = 0; i < c->nodes.len; i++) {
+		bool zone = w->required == FAILURE_OF_ZONE;
+		size_t domain = zone ? c->nodes.at[i].zone : i;
+		const char *name = zone ? c->zones.at[domain] : NULL;
+
+		pods[domain] += w->answer.pods[i];
+		worst.placed += w->answer.pods[i];
+		if (pods[domain] <= worst.pods)
+			continue;
+		worst.pods = pods[domain];
+		worst.name = name ? name : c->nodes.at[i].name;
+	}
+	return worst;
+}
+
+static const char *members_of(const struct workload *w)
+{
+	return w->is_ceph_pool ? "replicas" : "pods";
+}
+
+/* "etcd-0, etcd-1 and etcd-2 all in eu-a" */
+static void add_all_pods(struct strbuf *sb, const struct workload *w, const char *domain)
+{
+	uint32_t n = w->result.replicas;
+	const char *in = w->required == FAILURE_OF_ZONE ? "in" : "on";
+
+	if (n > MOST_PODS_NAMED || strcmp(w->result.kind, "StatefulSet") != 0) {
+		if (n == 2)
+			sb_addf(sb, "both %s %s %s", members_of(w), in, domain);
+		else
+			sb_addf(sb, "all %u %s %s %s", n, members_of(w), in, domain);
+		return;
+	}
+	for (uint32_t i = 0; i < n; i++)
+		sb_addf(sb, "%s%s-%u", !i ? "" : i + 1 < n ? ", " : " and ", w->result.name, i);
+	sb_addf(sb, " %s %s %s", n == 2 ? "both" : "all", in, domain);
+}
+
+/* A cloud disk outlives an outage, and so may any other that a claim or an operator provides. */
+static bool loses_data_with_nodes(const struct workload *w)
+{
+	if (w->is_ceph_pool || !has_data(w))
+		return false;
+	if (w->volumes == VOLUME_ON_NODE)
+		return true;
+	return w->labels_are_known && !w->claims && !w->shared_claim.name;
+}
+
+const char *reason_of_need(struct arena *a, const struct workload *w)
+{
+	return w->data.source ? arena_printf(a, " (%s)", w->data.source) : "";
+}
+
+/* What it takes to reach the worst placement. Empty if the scheduler has no better choice. */
+static const char *describe_condition(struct manifests *m, const struct workload *w)
+{
+	const struct workload_result *r = &w->result;
+	const struct domain_rule *s = find_constraint(w);
+	uint32_t domains = count_open_domains(m->cluster, &w->rules, w->required);
+	bool at_first = r->replicas - r->first[w->required] < r->needs;
+
+	if (w->answer.scaled_down[w->required])
+		return arena_printf(&m->arena, " after its autoscaler has scaled down from %u", w->peak);
+	if (w->is_ceph_pool || w->shared_claim.scope != VOLUME_ANYWHERE || w->answer.pending ||
+	    (uint64_t)(r->replicas - r->needs) * domains < r->replicas)
+		return "";
+	if (!at_first && w->update.surge && s && s->own == COUNTS_ALL_PODS)
+		return " after an update or a drain";
+	if (!at_first)
+		return " after nodes were drained or replaced";
+	if (s && s->required && s->others)
+		return " if other pods that its constraint counts run elsewhere";
+	return arena_printf(&m->arena, " if the other %ss are full or cordoned",
+	                    name_of_level(w->required));
+}
+
+static void explain_single_domain(struct manifests *m, const struct workload *w, struct diag *d,
+                                  const char *domain)
+{
+	CLEANUP(sb_release) struct strbuf pods = {0};
+
+	add_all_pods(&pods, w, domain);
+	add_why(m, d, "it may end up %s one %s%s: %s", w->required == FAILURE_OF_ZONE ? "in" : "on",
+	        name_of_level(w->required), describe_condition(m, w), sb_text(&pods));
+	if (!loses_data_with_nodes(w))
+		return;
+	if (w->claims)
+		add_why(m, d, "it can lose its data, which is on local disks");
+	else
+		add_why(m, d, "it loses its data, which is on no persistent volume");
+}
+
+static void explain_failure(struct manifests *m, const struct workload *w, struct diag *d)
+{
+	const struct workload_result *r = &w->result;
+	const char *level = name_of_level(w->required), *members = members_of(w);
+	const char *in = w->required == FAILURE_OF_ZONE ? "in" : "on";
+	const char *condition = describe_condition(m, w), *reason = reason_of_need(&m->arena, w);
+	const struct worst_domain worst = find_worst_domain(m, w);
+	const uint32_t left = worst.placed - worst.pods;
+
+	if (has_no_spare_copy(w)) {
+		add_why(m, d, "it can't lose any of its %u %s%s", r->replicas, members, reason);
+		return;
+	}
+	if (!w->answer.shown) {
+		add_why(m, d, "it may have up to %u of its %u %s %s one %s%s", r->worst[w->required],
+		        r->replicas, members, in, level, condition);
+		add_why(m, d, "it needs %u%s", r->needs, reason);
+		return;
+	}
+	if (worst.pods == r->replicas) {
+		explain_single_domain(m, w, d, worst.name);
+		return;
+	}
+	if (worst.placed < r->replicas)
+		add_why(m, d, "it may run only %u of its %u %s, %u of them %s %s%s", worst.placed, r->replicas,
+		        members, worst.pods, in, worst.name, condition);
+	else
+		add_why(m, d, "it may have %u of its %u %s %s %s%s", worst.pods, r->replicas, members, in,
+		        worst.name, condition);
+	add_why(m, d, "if %s fails, %u %s left, and it needs %u%s", worst.name, left, is_or_are(left),
+	        r->needs, reason);
+}
+
+enum severity failure_severity(const struct manifests *m, const struct workload *w)
+{
+	/* a cluster with one node is for development, where no rule can help */
+	if (m->cluster->nodes.len == 1 && !w->survive && !m->set.survive)
+		return SEVERITY_WARNING;
+	return severity_for(w);
+}
+
+static void report_failure(struct manifests *m, const struct workload *w)
+{
+	const struct weak_rule weak = find_weak_rule(w);
+	const bool is_guess = survives_in_listed_namespace(m, w);
+	const char *remedy = is_guess ? NAMESPACE_ADVICE : choose_remedy(m, w);
+	struct diag *d = add_manifest_finding(
+		m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(m, w), weak.pos,
+		MSG_WORKLOAD_MAY_FAIL, w->result.name, w->required == FAILURE_OF_ZONE ? "zone" : "node");
+
+	d->label = weak.label;
+	explain_failure(m, w, d);
+	if (is_guess)
+		add_why(m, d, "this assumes the namespace 'default', because the manifest names none");
+	set_advice(m, w, d, remedy);
+	if (!is_guess && w->required == FAILURE_OF_ZONE && severity_for(w) == SEVERITY_WARNING &&
+	    !w->shared_claim.name)
+		d->topic = "pods without data";
+}
+
+/* ---- a whole zone leaves ---- */
+
+/* With nodeTaintsPolicy: Honor, it is enough to cordon the zone, as an upgrade may do. */
+static void add_gathering(struct manifests *m, const struct workload *w, const char *name,
+                          const struct domain_rule *s, const char *remedy)
+{
+	bool is_cordoned = s && s->honors_taints;
+	bool may_have_disks = w->claims || !w->labels_are_known;
+	struct diag *d = add_manifest_finding(
+		m, w, "FL609", is_cordoned && !may_have_disks ? SEVERITY_WARNING : SEVERITY_NOTE,
+		s ? s->pos : w->pos, MSG_PODS_GATHER, name);
+
+	add_why(m, d, "if all nodes of a zone are %s, they move to the other zones and stay there%s",
+	        is_cordoned ? "drained or deleted" : "deleted",
+	        may_have_disks ? ", unless their disks hold them back" : "");
+	add_why(m, d, "one more zone failure then stops it");
+	set_advice(m, w, d, remedy);
+}
+
+static bool may_gather(const struct placement_question *q)
+{
+	return q->needs > 1 && q->volumes == VOLUME_ANYWHERE && gathers_without_zone(q);
+}
+
+void report_common_gathering(struct manifests *m, const struct workload *w, const char *name,
+                             const struct placement_question *q)
+{
+	const struct domain_rule *s = q->rules->domain_rules;
+
+	while (s && !(s->kind == RULE_SPREAD && s->required && is_zone_key(s->key)))
+		s = s->next;
+	if (!s || !may_gather(q))
+		return;
+	add_gathering(m, w, name, s,
+	              arena_printf(&m->arena, "set minDomains: %u here, and for its other members",
+	                           choose_min_domains(m, q->rules, q->replicas, FAILURE_OF_ZONE)));
+}
+
+static void report_gathering(struct manifests *m, const struct workload *w)
+{
+	struct placement_question q = question_of(m, w);
+
+	if (w->required != FAILURE_OF_ZONE || w->is_ceph_pool)
+		return;
+	if (may_gather(&q)) {
+		add_gathering(m, w, w->result.name, find_constraint(w), prevent_gathering(m, w));
+	} else if (w->arbiter) {
+		const struct pod_rules rules = common_rules(&m->arena, &w->rules, w->arbiter);
+
+		q = question_with_arbiter(m, w, &rules);
+		report_common_gathering(m, w, w->result.name, &q);
+	}
+}
+
+/* ---- other findings ---- */
+
+/* A label that required rules need and that no node has, or NULL. */
+static const char *find_missing_label(const struct manifests *m, const struct workload *w)
+{
+	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next) {
+		size_t i = 0;
+
+		while (i < m->cluster->nodes.len && !label_value(m->cluster->nodes.at[i].labels, d->key))
+			i++;
+		if (d->kind == RULE_SPREAD && d->required && i == m->cluster->nodes.len)
+			return d->key;
+	}
+	return NULL;
+}
+
+/* Why pods may stay pending, with what to do. */
+static void explain_pending(struct manifests *m, const struct workload *w, struct strbuf *sb)
+{
+	const char *label = w->is_ceph_pool ? NULL : find_missing_label(m, w), *own;
+	const char *class = NULL;
+	size_t selected = 0, open = 0, large = 0;
+
+	VEC_EACH(node, &m->cluster->nodes) {
+		if (!class && node_is_selected(&w->rules, node))
+			class = class_without_disks(&w->rules, node);
+		selected += node_is_selected(&w->rules, node);
+		open += node_is_open(&w->rules, node);
+		large += node_is_open(&w->rules, node) && node_is_large_enough(&w->rules, node);
+	}
+	if (label)
+		sb_addf(sb, "no node has the label '%s' of its topologySpreadConstraints", label);
+	else if (w->is_ceph_pool)
+		sb_add(sb, "use fewer replicas, or a smaller failureDomain");
+	else if (!selected)
+		sb_addf(sb, "no node matches its %snodeSelector and nodeAffinity",
+		        w->rules.node_name ? "nodeName, " : "");
+	else if (w->shared_claim.scope != VOLUME_ANYWHERE && w->answer.fewest)
+		sb_add(sb, explain_shared_claim(&m->arena, w));
+	else if (class)
+		sb_addf(sb, "the StorageClass '%s' has no disks for some nodes, which still count for its rules; "
+		            "allow all zones in its allowedTopologies", class);
+	else if (!open)
+		sb_add(sb, "all nodes that it selects are cordoned, or have taints that it doesn't tolerate");
+	else if (!large)
+		sb_add(sb, "each pod requests more CPU, memory or other resources than a node has");
+	else if ((own = exclude_other_pods(m, w, FAILURE_OF_NOTHING)) ||
+	         (own = start_without_pins(m, w)))
+		sb_add(sb, own);
+	else if (w->volumes_first)
+		sb_addf(sb, "the %s of its volumes are chosen before its pods are placed; set "
+		            "volumeBindingMode: WaitForFirstConsumer in the StorageClass",
+		        w->volumes == VOLUME_ON_NODE ? "nodes" : "zones");
+	else
+		sb_addf(sb, "use fewer replicas, or %s", w->has_host_ports ? "no ports of the nodes" :
+		        "rules that permit more pods in a zone or on a node");
+}
+
+static void report_pending(struct manifests *m, const struct workload *w)
+{
+	const struct workload_result *r = &w->result;
+	struct diag_list *diags = m->files.at[r->file].diags;
+	CLEANUP(sb_release) struct strbuf reason = {0};
+	struct diag *d = add_manifest_finding(
+		m, w, "FL603", severity_for(w), first_pos(w->replicas_pos, w->pos),
+		w->is_ceph_pool ? "'%s' may lack replicas" : "'%s' may have pods that never start", r->name);
+
+	add_why(m, d, "%s only %u of %u to be placed",
+	        w->is_ceph_pool ? "its failure domain permits" : "its rules permit", w->answer.fewest,
+	        r->replicas);
+	diag_identity(diags, d, ID_PODS_NEVER_START, r->name);
+	explain_pending(m, w, &reason);
+	diag_hint(diags, d, "%s", sb_text(&reason));
+}
+
+/* Returns whether updates end if they may stop an old pod first. */
+static bool can_update_with_one_less(struct manifests *m, const struct workload *w)
+{
+	struct placement_question q = question_of(m, w);
+	struct placement_answer answer;
+
+	q.unavailable = 1;
+	find_worst_placement(&q, FAILURE_OF_ZONE, &answer);
+	free(answer.pods);
+	return !answer.stuck;
+}
+
+/* matchLabelKeys would help a new workload, but the rules of old pods keep new ones out, too. */
+static void report_stuck_update(struct manifests *m, const struct workload *w)
+{
+	struct diag *d = add_manifest_finding(m, w, "FL603", SEVERITY_WARNING,
+	                                      first_pos(w->replicas_pos, w->pos), MSG_UPDATE_NEVER_ENDS,
+	                                      w->result.name);
+	const char *advice = "add nodes, or prefer different nodes instead of requiring them";
+
+	add_why(m, d, "no node accepts a new pod until an old one stops, and the update waits for the new "
+	        "pod first");
+	if (w->update.path && can_update_with_one_less(m, w))
+		advice = arena_printf(&m->arena, "set maxUnavailable: 1 in %s", w->update.path);
+	set_advice(m, w, d, advice);
+}
+
+/* ---- what isn't checked ---- */
+
+static void report_unseen_data(struct manifests *m, const struct workload *w)
+{
+	const char *how = w->data.copies      ? "as if the copies of its data were in different zones" :
+	                  w->result.needs > 1 ? "as if all pods had the same data" :
+	                                        "only for the loss of all pods";
+	struct diag *d = add_manifest_finding(
+		m, w, "FL605", SEVERITY_NOTE, w->pos,
+		"'%s' is checked %s: manifests don't show which pods of %s have which data", w->result.name,
+		how, w->result.system);
+
+	diag_identity(m->files.at[w->result.file].diags, d, ID_POD_DATA_UNKNOWN, w->result.name,
+	              w->system_is_set && w->result.needs > 1 ? "as if all pods had the same data" :
+	                                                        "only for the loss of all pods",
+	              w->result.system);
+	set_advice(m, w, d,
+	           "to check its shards, import them from the running cluster; see 'faultline import'");
+}
+
+static bool is_unknown_database(const struct workload *w)
+{
+	return may_vote_unseen(w) && !w->has_no_data && has_disks(w) && w->result.needs == 1 &&
+	       w->required != FAILURE_OF_NOTHING;
+}
+
+static void report_assumed_need(struct manifests *m, const struct workload *w)
+{
+	struct diag *d = add_manifest_finding(m, w, "FL605", SEVERITY_NOTE, w->pos, MSG_ONE_POD_ASSUMED,
+	                                      w->result.name);
+
+	d->is_undecided = true;
+	add_why(m, d, "its pods have disks, but its image doesn't show how they replicate");
+	set_advice(m, w, d,
+	           "set the annotation faultline/system: raft if it needs a majority, or "
+	           "multi-master if any pod is enough; 'faultline systems' lists others");
+}
+
+static void report_unknown_claim(struct manifests *m, const struct workload *w)
+{
+	struct diag *d = add_manifest_finding(m, w, "FL605", SEVERITY_NOTE, w->pos, MSG_SHARED_CLAIM,
+	                                      w->result.name, w->shared_claim.name);
+
+	set_advice(m, w, d, "check it together with the PersistentVolumeClaim and its StorageClass");
+}
+
+/* A single pod needn't survive anything, but replicas beside it suggest that it would. */
+static void report_single_master(struct manifests *m, const struct workload *w)
+{
+	if (w->result.replicas != 1 || w->has_no_data || !is_any_of(w->result.system, "redis-sentinel"))
+		return;
+	VEC_EACH(other, &m->workloads) {
+		if (!other->has_no_data || !is_any_of(other->result.system, w->result.system) ||
+		    other->result.file != w->result.file ||
+		    strcmp(other->result.space, w->result.space) != 0)
+			continue;
+		struct diag *d = add_manifest_finding(m, w, "FL605", SEVERITY_NOTE, w->pos, MSG_SINGLE_POD,
+		                                      w->result.name, other->result.name);
+		set_advice(m, w, d, "for automatic failover, run Sentinel");
+		return;
+	}
+}
+
+void report_workload(struct manifests *m, struct workload *w)
+{
+	const bool *found = w->result.found;
+	bool fails = found[FINDING_ZONE] || found[FINDING_HOST];
+
+	if (fails)
+		report_failure(m, w);
+	if (found[FINDING_PENDING])
+		report_pending(m, w);
+	else if (w->answer.stuck)
+		report_stuck_update(m, w);
+	if (fails) /* it matters more than the notes */
+		return;
+	if (is_unknown_database(w))
+		report_assumed_need(m, w);
+	if (w->has_parts && !w->has_no_data && w->result.replicas > 1)
+		report_unseen_data(m, w);
+	if (w->shared_claim.name && w->shared_claim.scope == VOLUME_ANYWHERE &&
+	    w->required != FAILURE_OF_NOTHING)
+		report_unknown_claim(m, w);
+	if (!found[FINDING_PENDING])
+		report_gathering(m, w);
+	report_single_master(m, w);
+}

@@ -1,0 +1,42 @@
+/*
+ * room - whether all pods have room on the nodes that are left after a failure.
+ *
+ * The answer holds for every placement that the scheduler may choose. "No" has the fewest pods that
+ * stay Pending: it follows from sums of what they request, and from the rules of their workloads.
+ * "Yes" means that each pod finds room even if all others were placed as badly as possible.
+ * Otherwise, the answer is "maybe".
+ */
+#ifndef KUBERNETES_SCHEDULER_ROOM_P_H
+#define KUBERNETES_SCHEDULER_ROOM_P_H
+
+#include "kubernetes/workloads_p.h"
+
+/* Pods of a workload that can run on the same nodes. */
+struct room_pods {
+	const struct workload *w;
+	const struct quantity *requests;  /* of each pod */
+	uint32_t pods;                  /* that must run */
+	const uint32_t *on;             /* their nodes, except those of pending ones */
+	uint32_t placed;                /* pods in `on` */
+	uint32_t zone;                  /* of their disks, or NO_DOMAIN */
+	enum volume_scope disk;         /* where a disk keeps them, if its place isn't known */
+
+	/* set: the most that a spread constraint keeps out after one failure */
+	struct held_rule held[FAILURE_LEVELS];
+};
+
+/* A pod that doesn't move, such as that of a DaemonSet. */
+struct fixed_pod { uint32_t node; const struct quantity *requests; };
+
+struct room_question {
+	const struct cluster *cluster;
+	struct work_limit *work_limit;  /* or NULL */
+	bool placed;          /* the nodes of all pods are known, except for pending ones */
+	VEC(struct room_pods) pods;
+	VEC(struct fixed_pod) fixed;
+};
+
+/* Answers for no failure, each zone and each node. `ret` is empty if the work was stopped. */
+void find_room(struct room_question *q, room_answer_list *ret);
+
+#endif

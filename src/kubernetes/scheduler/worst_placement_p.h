@@ -1,0 +1,100 @@
+/*
+ * worst_placement - the worst placement of a workload that the rules of Kubernetes permit.
+ *
+ * Pods are first placed in any order and on any node that the scheduler accepts. After that, nodes
+ * leave and return one at a time, Deployments are updated, and autoscalers add and remove pods. A
+ * placement that can result from this is permitted.
+ */
+#ifndef KUBERNETES_SCHEDULER_WORST_PLACEMENT_P_H
+#define KUBERNETES_SCHEDULER_WORST_PLACEMENT_P_H
+
+#include "base/table.h"
+#include "base/work_limit.h"
+#include "kubernetes/scheduler/displaced_p.h"
+#include "kubernetes/scheduler/pod_filter_p.h"
+
+/* Where pods must return to, because of their volumes. */
+enum volume_scope { VOLUME_ANYWHERE, VOLUME_IN_ZONE, VOLUME_ON_NODE };
+
+struct placement_cache;
+
+struct placement_question {
+	struct placement_cache *cache; /* or NULL */
+	struct work_limit *work_limit; /* or NULL; once it has ended, answers are wrong */
+	const struct cluster *cluster;
+	const struct pod_rules *rules;
+	uint32_t replicas;
+	uint32_t needs;            /* pods that must be up */
+	uint32_t surge, unavailable; /* of a rolling update; both 0: there is none */
+	bool keeps_old_pods;       /* until all new ones run, as a blue-green update does */
+	bool accepts_limits;       /* skips the search if an example reaches the upper limits */
+	enum volume_scope volumes;
+	bool volumes_first;        /* they exist before the pods, without regard to their rules */
+};
+
+struct placement_answer {
+	uint32_t first[FAILURE_LEVELS], worst[FAILURE_LEVELS]; /* the most pods in one domain */
+	bool pending;              /* some first placement leaves pods without a node */
+	uint32_t fewest;           /* pods with a node in any first placement */
+	bool stuck;                /* an update can wait for ever, because no node accepts a new pod */
+	bool fails[FAILURE_LEVELS]; /* too few pods stay up when one domain fails */
+	bool exact;                /* false: `worst` is an upper limit, and `fails` follows from it */
+	uint32_t *pods;            /* [node of the cluster]: an example of the worst, malloc'ed */
+	bool scaled_down[FAILURE_LEVELS]; /* it fails only after an autoscaler has removed pods */
+	bool shown;                /* the example reaches `worst`, and fails if `fails` is set */
+};
+
+/* Answers by question: many workloads of a file have the same rules. A zeroed one is empty. */
+struct placement_cache {
+	struct table index;
+	VEC(struct cached_placement {
+		char *question;
+		size_t len;
+		struct placement_answer answer;
+	}) all;
+	/* Rules that permit too many first placements, from a number of replicas on. */
+	VEC(struct crowded_rules { uint64_t filter; uint32_t replicas; }) crowded; /* by its hash */
+	/* Pods that a spread constraint keeps out after a failure: see room_findings.c. */
+	VEC(struct held_pods) held;
+	struct table held_index;
+};
+void placement_cache_release(struct placement_cache *cache);
+
+/* `level`: the one that the example is about. */
+void find_worst_placement(const struct placement_question *q, enum failure_level level,
+                          struct placement_answer *ret);
+
+/*
+ * Adds to an answer what can be left when an autoscaler goes back from the pods of `peak` to those
+ * of `q`. Any of them can be left, because controllers ignore zones when they remove pods.
+ */
+void add_scale_down(const struct placement_question *q, const struct placement_question *peak,
+                    enum failure_level level, struct placement_answer *answer);
+/*
+ * Whether too many pods may gather in one zone while another one has no nodes. They stay there when
+ * it returns.
+ */
+bool gathers_without_zone(const struct placement_question *q);
+
+/* ---- placement_limits.c: upper limits for a large one ---- */
+
+/* The most pods in each domain of the level, to be freed. */
+uint32_t *domain_limits(const struct placement_question *q, const struct pod_filter *filter,
+                        enum failure_level level);
+/* The same when the pods are first scheduled. */
+uint32_t *first_domain_limits(const struct placement_question *q, const struct pod_filter *filter,
+                              enum failure_level level);
+void limit_placements(const struct placement_question *q, const struct pod_filter *filter,
+                      enum failure_level level, struct placement_answer *ret);
+
+/* ---- placement_search.c: the exact answer for a small one ---- */
+
+/*
+ * Returns false if there are too many. Sets `ret_crowded` if the first placements of that many pods
+ * are already too many: more replicas have all of these, too.
+ */
+bool search_placements(const struct placement_question *q, const struct pod_filter *filter,
+                       enum failure_level level, struct placement_answer *ret,
+                       uint32_t *ret_crowded);
+
+#endif

@@ -1,0 +1,287 @@
+/* workloads - adds workloads and budgets to a run */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/ascii.h"
+#include "base/mem.h"
+#include "base/messages.h"
+#include "base/text.h"
+#include "kubernetes/pods/workload_kinds.h"
+#include "kubernetes/resources/selectors_p.h"
+#include "kubernetes/workloads_p.h"
+
+uint32_t replica_number(const struct resource *r, const struct yaml_node *node, uint32_t otherwise)
+{
+	const char *text = yaml_text(node);
+	char *end = NULL;
+
+	if (!node || (node->kind == YAML_TEXT && !text))
+		return otherwise;
+	if (r->unknown_value && text && strchr(text, '$'))
+		return otherwise;
+	unsigned long n = text ? strtoul(text, &end, 10) : 0;
+	if (!text || end == text || *end || !is_digit(*text)) {
+		add_resource_error(r, "FL041", node, MSG_BAD_POD_COUNT, text ? ", not '" : "",
+		                   text ? text : "", text ? "'" : "");
+		return otherwise;
+	}
+	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+}
+
+struct workload *add_workload(const struct resource *r, const char *name,
+                              const struct yaml_node *replicas, uint32_t otherwise)
+{
+	struct manifests *m = r->m;
+	const struct yaml_node *name_node = yaml_path(r->node, "metadata.name");
+	struct src_pos pos = name_node ? name_node->pos : r->node->pos;
+
+	vec_push(&m->workloads, (struct workload){
+								.result = {.name = name,
+	                                       .kind = r->kind,
+	                                       .space = r->space,
+	                                       .file = r->file,
+	                                       .replicas = replica_number(r, replicas, otherwise)},
+								.rules = {.labels = r->labels, .space = r->space},
+								.labels_are_known = true,
+								.names_no_space = r->names_no_space,
+								.count_key = "replicas",
+								.owner = r->name,
+								.template = r->template,
+								.is_unknown = r->unknown_value != NULL,
+								.pos = pos,
+								.replicas_pos = replicas ? replicas->pos : pos,
+								.required = FAILURE_OF_NOTHING,
+							});
+	return &m->workloads.at[m->workloads.len - 1];
+}
+
+void add_budget(const struct resource *r, struct budget b)
+{
+	b.name = r->name;
+	b.space = r->space;
+	b.names_no_space = r->names_no_space;
+	b.file = r->file;
+	b.template = r->template;
+	b.is_unknown = r->unknown_value != NULL;
+	vec_push(&r->m->budgets, b);
+}
+
+/* Pods for `helm test` only exist while it runs, and those of an export are counted elsewhere. */
+static enum pod_owner owner_of(const struct resource *r)
+{
+	const char *hook = yaml_text(yaml_get(yaml_path(r->node, "metadata.annotations"), "helm.sh/hook"));
+
+	if (r->m->set.running || (hook && !strncmp(hook, "test", strlen("test"))))
+		return OWNER_UNKNOWN;
+	return is_any_of(r->kind, "Pod")                                 ? OWNER_NONE :
+	       is_any_of(r->kind, "Job", "CronJob")                      ? OWNER_JOB :
+	       is_any_of(r->kind, "DaemonSet")                           ? OWNER_DAEMON_SET :
+	       is_any_of(r->kind, "ReplicaSet", "ReplicationController") ? OWNER_REPLICA_SET :
+	                                                                   OWNER_UNKNOWN;
+}
+
+/* The pods that run at once; those of a DaemonSet are counted when the nodes are known. */
+static uint32_t count_pods_of(const struct resource *r, enum pod_owner owner)
+{
+	const struct yaml_node *job = yaml_path(r->spec, "jobTemplate.spec");
+
+	if (owner == OWNER_JOB)
+		return replica_number(r, yaml_get(job ? job : r->spec, "parallelism"), 1);
+	if (owner == OWNER_REPLICA_SET)
+		return replica_number(r, yaml_get(r->spec, "replicas"), 1);
+	return owner == OWNER_NONE;
+}
+
+void add_other_pods(const struct resource *r, const struct yaml_node *pod)
+{
+	struct other_pods o = {
+		.kind = r->kind, .name = r->name, .rules.space = r->space, .file = r->file,
+	};
+
+	if (!pod)
+		return;
+	o.owner = owner_of(r);
+	o.pods = count_pods_of(r, o.owner);
+	o.rules.labels = read_labels(&r->m->arena, yaml_path(pod, "metadata.labels"), NULL);
+	if (o.owner == OWNER_JOB) { /* Kubernetes adds these */
+		o.rules.labels = new_label(&r->m->arena, "job-name", r->name, o.rules.labels);
+		o.rules.labels = new_label(&r->m->arena, JOB_LABEL, r->name, o.rules.labels);
+	}
+	read_pod_rules(&r->m->arena, yaml_get(pod, "spec"), &o.rules);
+	vec_push(&r->m->other_pods, o);
+}
+
+const struct quantity *requests_of(struct manifests *m, size_t file, const struct yaml_node *spec)
+{
+	struct amount_reader r = {
+		.arena = &m->arena, .diags = m->files.at[file].diags, .severity = SEVERITY_WARNING,
+	};
+	const struct quantity *all = read_pod_requests(&r, spec);
+
+	m->files.at[file].has_wrong_amounts |= r.failed;
+	return all;
+}
+
+void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec)
+{
+	if (!r->m->cluster->has_amounts)
+		return;
+	w->rules.requests = w->requests = requests_of(r->m, r->file, spec);
+	w->requested_in = spec;
+}
+
+bool may_be_in_space(const struct workload *w, const char *space, bool is_guess)
+{
+	return is_guess || w->names_no_space || !strcmp(w->result.space, space);
+}
+
+/* A number or a percentage of the replicas. */
+static uint32_t share_of(const char *text, uint32_t replicas, bool round_up)
+{
+	uint64_t n = strtoul(text, NULL, 10);
+
+	n = n < MOST_REPLICAS ? n : MOST_REPLICAS;
+	if (strchr(text, '%'))
+		n = (n * replicas + (round_up ? 99 : 0)) / 100;
+	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+}
+
+void resize_question(struct placement_question *q, const struct workload *w, uint32_t replicas)
+{
+	q->replicas = replicas;
+	if (!w->update.surge)
+		return;
+	q->surge = share_of(w->update.surge, replicas, true);
+	q->unavailable = share_of(w->update.unavailable, replicas, false);
+	q->unavailable = q->unavailable < replicas ? q->unavailable : replicas;
+	if (!q->surge && !q->unavailable)
+		q->unavailable = 1;
+}
+
+struct placement_question question_of(struct manifests *m, const struct workload *w)
+{
+	struct placement_question q = {
+		.cache = &m->cache, .work_limit = m->set.work_limit,
+		.cluster = m->cluster, .rules = &w->rules, .needs = w->result.needs,
+		.keeps_old_pods = w->update.keeps_old_pods,
+		.volumes = w->volumes, .volumes_first = w->volumes_first,
+	};
+
+	resize_question(&q, w, w->result.replicas);
+	return q;
+}
+
+void place_workload(const struct placement_question *q, const struct workload *w,
+                    enum failure_level level, struct placement_answer *ret)
+{
+	/* a StatefulSet keeps its first pods, which were placed before the others, and can't move */
+	bool keeps_places = w->starts_in_order && q->volumes != VOLUME_ANYWHERE && !q->volumes_first;
+	struct placement_question peak = *q;
+
+	find_worst_placement(q, level, ret);
+	if (w->peak <= q->replicas || ret->worst[FAILURE_OF_HOST] == q->replicas || keeps_places)
+		return;
+	resize_question(&peak, w, w->peak);
+	peak.needs = 1;
+	peak.accepts_limits = true;
+	add_scale_down(q, &peak, level, ret);
+}
+
+bool has_data(const struct workload *w)
+{
+	return !w->has_no_data && (w->claims || w->is_ceph_pool || w->need != NEEDS_ONE ||
+	                           (w->result.system && !restarts_at_once(w)));
+}
+
+static bool mounts_disk(const struct workload *w)
+{
+	YAML_EACH(volume, w->mounted)
+		if (yaml_get(volume, "persistentVolumeClaim") || yaml_get(volume, "hostPath"))
+			return true;
+	return false;
+}
+
+bool has_disks(const struct workload *w)
+{
+	return yaml_first(w->claims) || (!restarts_at_once(w) && mounts_disk(w));
+}
+
+/*
+ * Many Deployments are web pages and tools, for which an outage matters less, and so does that of
+ * a cache. Those of a known system, or with a setting, are as important as a database.
+ */
+enum severity severity_for(const struct workload *w)
+{
+	const bool may_have_data = !w->has_no_data && (w->result.system || has_disks(w));
+
+	if (w->survive || w->system_is_set || w->result.needs > 1 || may_have_data)
+		return SEVERITY_ERROR;
+	return SEVERITY_WARNING;
+}
+
+bool surely_differs(const struct selector *s, const struct workload *w)
+{
+	if (w->labels_are_known || s->missing)
+		return !selector_matches(s, w->rules.labels);
+	for (const struct match_expression *e = s->first; e; e = e->next) {
+		const struct selector one = {
+			.first = &(struct match_expression){e->key, e->operator, e->values, NULL},
+		};
+
+		if (label_value(w->rules.labels, e->key) && !selector_matches(&one, w->rules.labels))
+			return true;
+	}
+	return false;
+}
+
+bool restarts_at_once(const struct workload *w)
+{
+	const char *kind = w->result.kind;
+
+	return kind && is_replaced_at_once(pod_keeper_of(kind, strlen(kind)));
+}
+
+bool tolerates_failure(const struct workload *w)
+{
+	return restarts_at_once(w) && (toleration_of_failure(&w->rules, EFFECT_NO_SCHEDULE) ||
+	                               toleration_of_failure(&w->rules, EFFECT_NO_EXECUTE));
+}
+
+bool may_vote_unseen(const struct workload *w)
+{
+	return !w->system_is_set && is_any_of(w->result.kind, "StatefulSet") &&
+	       (!w->result.system || !strcmp(w->result.system, "mysql-group-replication"));
+}
+
+void set_aside(struct manifests *m, struct workload *w)
+{
+	w->result.replicas = 0;
+	m->files.at[w->result.file].has_wrong_amounts = true;
+}
+
+bool are_neighbors(const struct manifests *m, const struct workload *a, const struct workload *b)
+{
+	return m->files.at[a->result.file].scope == m->files.at[b->result.file].scope &&
+	       !strcmp(a->result.space, b->result.space);
+}
+
+unsigned count_common_folders(const char *a, const char *b)
+{
+	unsigned n = 0;
+
+	for (; *a && *a == *b; a++, b++)
+		n += *a == '/';
+	return n;
+}
+
+bool are_in_one_folder(const char *a, const char *b)
+{
+	const unsigned common = count_common_folders(a, b);
+
+	return common == count_common_folders(a, a) && common == count_common_folders(b, b);
+}
+
+unsigned closeness(const struct manifests *m, size_t a, size_t b)
+{
+	return a == b ? 3 : are_in_one_folder(m->files.at[a].path, m->files.at[b].path) ? 2 : 1;
+}

@@ -1,0 +1,349 @@
+/*
+ * rewrite - writes new members into a text, and loads the result to check it
+ *
+ * The role of a replica can depend on its position and its domain. So the text first gets only the
+ * domains, and then also those roles that would otherwise be wrong.
+ */
+#include "loader/rewrite/rewrite.h"
+
+#include <string.h>
+
+#include "base/bisect.h"
+#include "base/table.h"
+#include "loader/load_quietly.h"
+#include "loader/loader.h"
+#include "loader/rewrite/rewrite_p.h"
+#include "model/implied.h"
+
+/* ---- the changed text ---- */
+
+static void current_text(const struct source *source, const struct rewritten *r, uint16_t file,
+                         const char **ret_text, size_t *ret_len)
+{
+	const struct source *s = source_file(source, file);
+
+	*ret_text = s->text;
+	*ret_len = s->len;
+	for (size_t i = 0; i < r->files.len; i++)
+		if (r->files.at[i].file == file) {
+			*ret_text = sb_text(&r->files.at[i].text);
+			*ret_len = r->files.at[i].text.len;
+		}
+}
+
+void rewritten_source(const struct rewritten *r, const struct source *source, const char *name,
+                      struct source *ret)
+{
+	const char *text;
+	size_t len, n;
+	const struct inclusion *all = source_inclusions(source, &n);
+
+	current_text(source, r, 0, &text, &len);
+	source_from_text(ret, name, text, len);
+	ret->usual_load = source->usual_load;
+	ret->is_imported = source->is_imported;
+	for (size_t i = 0; i < n; i++) {
+		current_text(source, r, all[i].number, &text, &len);
+		source_add_included(ret, &all[i], source_file(source, all[i].number)->name, text, len);
+	}
+}
+
+struct model *rewritten_take_model(struct rewritten *r, const struct source *source,
+                                   struct source *ret_source)
+{
+	struct model *m = r->checked_model;
+
+	if (!m) {
+		rewritten_source(r, source, source->name, ret_source);
+		return load_quietly(ret_source);
+	}
+	*ret_source = r->checked_source;
+	r->checked_source = (struct source){0};
+	r->checked_model = NULL;
+	return m;
+}
+
+static void release_files(struct rewritten *r)
+{
+	model_free(r->checked_model);
+	r->checked_model = NULL;
+	source_release(&r->checked_source);
+	VEC_EACH(file, &r->files) {
+		vec_free(&file->changes);
+		sb_release(&file->text);
+	}
+	vec_free(&r->files);
+}
+
+void rewritten_release(struct rewritten *r)
+{
+	release_files(r);
+	vec_free(&r->skipped);
+	arena_release(&r->arena);
+}
+
+/* ---- what has to change ---- */
+
+struct member_rewrite {
+	const struct source *source;
+	const struct model *model;
+	const struct model_change *change;
+	const changed_shards *changed;
+	struct table stated_roles; /* pairs of a shard and the index of a new member */
+	struct rewritten *ret;
+};
+typedef VEC(struct list_change) list_change_list;
+
+static void find_changes(const struct member_rewrite *w, const struct new_members *shard,
+                         list_change_list *ret)
+{
+	uint32_t g = shard->shard, n = shard_size(w->model, g), next = 0;
+	bool keeps_any = !is_new_member(shard->members.at);
+
+	for (uint32_t i = 0; i < shard->members.len; i++) {
+		const struct listed_member *member = &shard->members.at[i];
+		bool is_stated = table_first(&w->stated_roles, hash_pair(g, i)) != TABLE_END;
+		uint32_t replica = member->was;
+
+		/* a list never gets empty in between: if nothing else stays, the first item is reused */
+		if (is_new_member(member))
+			replica = keeps_any || i ? (next > n ? next : n) : 0;
+		for (; next < replica; next++)
+			vec_push(ret, (struct list_change){g, next, NO_DOMAIN, ROLES});
+		if (replica >= n || is_stated || member->place != shard_places(w->model, g)[replica])
+			vec_push(ret, (struct list_change){g, replica, member->place,
+			                                      is_stated ? member->role : ROLES});
+		next = replica + 1;
+	}
+	for (; next < n; next++)
+		vec_push(ret, (struct list_change){g, next, NO_DOMAIN, ROLES});
+}
+
+/* ---- checking the result ---- */
+
+/* Words such as "secondary" sort a list, so a member can have another index than it was given. */
+static uint32_t find_member(const struct model *now, uint32_t g, uint32_t i, domain_id place)
+{
+	if (shard_places(now, g)[i] == place)
+		return i;
+	for (i = 0; i < shard_size(now, g) && shard_places(now, g)[i] != place; i++)
+		continue;
+	return i;
+}
+
+/* Returns whether the roles and the members of a shard follow from settings that change. */
+static bool has_new_settings(const struct member_rewrite *w, uint32_t g)
+{
+	ARRAY_EACH(setting, w->change->settings, w->change->nsettings)
+		if (w->ret->is_shared || setting->service == model_service_of(w->model, g))
+			return true;
+	return false;
+}
+
+/* With new settings, a role only has to stay if an edit asks for it. */
+static bool is_role_wanted(const struct member_rewrite *w, uint32_t g,
+                           const struct listed_member *member)
+{
+	if (member->role == ROLES)
+		return false;
+	return !has_new_settings(w, g) || is_new_member(member) ||
+	       member->role != shard_roles(w->model, g)[member->was];
+}
+
+/* Returns whether a shard has these members. Notes the roles that have to be stated. */
+static bool has_members(struct member_rewrite *w, const struct model *now, uint32_t g,
+                        const member_list *members)
+{
+	bool same = true;
+
+	if (shard_size(now, g) != members->len)
+		return false;
+	for (uint32_t i = 0; i < members->len; i++) {
+		uint32_t at = find_member(now, g, i, members->at[i].place);
+
+		if (at == members->len)
+			return false;
+		if (shard_roles(now, g)[at] != members->at[i].role &&
+		    is_role_wanted(w, g, &members->at[i])) {
+			table_add(&w->stated_roles, hash_pair(g, i), 0);
+			same = false;
+		}
+	}
+	return same;
+}
+
+static bool is_unchanged(const struct model *old, const struct model *now, uint32_t g)
+{
+	uint32_t n = shard_size(old, g);
+
+	return n == shard_size(now, g) && !memcmp(shard_roles(old, g), shard_roles(now, g), n) &&
+	       !memcmp(shard_places(old, g), shard_places(now, g), n * sizeof(domain_id));
+}
+
+static bool is_result_correct(struct member_rewrite *w, const struct model *now)
+{
+	const struct model *old = w->model;
+	const struct rewritten *r = w->ret;
+	size_t changed = 0, skipped = 0;
+	bool correct = true;
+
+	if (count_own_shards(now) != count_own_shards(old) || now->ndomains != old->ndomains)
+		return false;
+	for (uint32_t g = 0, n = count_own_shards(old); g < n; g++) {
+		bool is_changed = changed < w->changed->len && w->changed->at[changed].shard == g;
+		bool is_skipped = skipped < r->skipped.len && r->skipped.at[skipped].shard == g;
+
+		correct &= !strcmp(str_text(old->strings, old->shards[g].name),
+		                   str_text(now->strings, now->shards[g].name));
+		if (is_changed && !is_skipped)
+			correct &= has_members(w, now, g, &w->changed->at[changed].members);
+		else if (!has_new_settings(w, g))
+			correct &= is_unchanged(old, now, g);
+		changed += is_changed;
+		skipped += is_skipped;
+	}
+	return correct;
+}
+
+/* Returns NULL if the new text has the wanted members, or else the reason. */
+static const char *check_result(struct member_rewrite *w)
+{
+	CLEANUP(diag_release) struct diag_list diags = {0};
+	struct rewritten *r = w->ret;
+
+	rewritten_source(r, w->source, w->source->name, &r->checked_source);
+	if (load_model(&r->checked_source, &diags, &r->checked_model) == LOAD_OK)
+		return is_result_correct(w, r->checked_model) ? NULL : not_editable;
+	VEC_EACH(d, &diags.all)
+		if (d->severity == SEVERITY_ERROR)
+			return arena_printf(&r->arena, "not valid afterwards: %s", d->message);
+	return not_editable;
+}
+
+/* ---- rewriting ---- */
+
+static const char *write_members(struct member_rewrite *w)
+{
+	CLEANUP(vec_release) list_change_list changes = {0};
+
+	release_files(w->ret);
+	vec_clear(&w->ret->skipped);
+	VEC_EACH(shard, w->changed)
+		find_changes(w, shard, &changes);
+	if (changes.len && !rewrite_lists(w->source, w->model, changes.at, changes.len, w->ret))
+		return not_editable;
+	if (!rewrite_keys(w->source, w->model, w->change, w->ret))
+		return not_editable;
+	vec_sort(&w->ret->skipped, by_number);
+	return w->ret->files.len ? check_result(w) : NULL;
+}
+
+/* Notes the members that only get another role, which nothing else would write. */
+static void state_new_roles(struct member_rewrite *w)
+{
+	VEC_EACH(shard, w->changed)
+		for (uint32_t i = 0; i < shard->members.len; i++) {
+			const struct listed_member *member = &shard->members.at[i];
+			const uint32_t g = shard->shard;
+
+			if (is_new_member(member) || member->role == shard_roles(w->model, g)[member->was])
+				continue;
+			ARRAY_EACH(edit, w->change->edits, w->change->nedits)
+				if (edit->shard == g && edit->from == edit->to && edit->to == member->place)
+					table_add(&w->stated_roles, hash_pair(g, i), 0);
+		}
+}
+
+/* Returns NULL, or why nothing can be written. */
+static const char *rewrite_members(const struct source *source, const struct model *m,
+                                   const struct model_change *change, const changed_shards *changed,
+                                   struct rewritten *ret)
+{
+	struct member_rewrite w = {source, m, change, changed, .ret = ret};
+
+	*ret = (struct rewritten){0};
+	state_new_roles(&w);
+	const char *why = write_members(&w);
+	size_t stated = w.stated_roles.len;
+
+	if (why && stated)
+		why = write_members(&w);
+	if (why && w.stated_roles.len > stated)
+		why = "written so that a replica would get another role; edit it by hand";
+	if (why) {
+		release_files(ret);
+		vec_clear(&ret->skipped);
+		VEC_EACH(shard, changed)
+			vec_push(&ret->skipped, (struct unwritten_moves){shard->shard, why});
+	}
+	ret->nshards = (uint32_t)(changed->len - ret->skipped.len);
+	table_release(&w.stated_roles);
+	return why;
+}
+
+bool rewrite_change(const struct source *source, const struct model *m,
+                    const struct model_change *change, struct rewritten *ret, struct strbuf *why)
+{
+	CLEANUP(changed_shards_release) changed_shards changed = {0};
+
+	*ret = (struct rewritten){0};
+	if (!members_after_change(m, change, &changed, why))
+		return false;
+	const char *problem = rewrite_members(source, m, change, &changed, ret);
+	if (problem && !ret->skipped.len) {
+		sb_addf(why, "the file is %s", problem);
+		return false;
+	}
+	if (!ret->skipped.len)
+		return true;
+	/* if the result as a whole is wrong, all shards are skipped, and the last edit is to blame */
+	uint32_t shard = change->edits[change->nedits - 1].shard;
+	const struct unwritten_moves *skipped = ret->skipped.at;
+
+	VEC_EACH(other, &ret->skipped)
+		if (other->shard == shard)
+			skipped = other;
+	sb_addf(why, "%s is %s", str_text(m->strings, m->shards[skipped->shard].name), skipped->why);
+	return false;
+}
+
+bool rewrite_edited(const struct source *source, const struct model *m,
+                    const struct edit_log *edits, struct rewritten *ret, struct strbuf *why)
+{
+	const struct model_change change = change_of_groups(edits, 0, edits->made);
+
+	return rewrite_change(source, m, &change, ret, why);
+}
+
+static struct model *load_changed(const struct source *source, const struct model *m,
+                                  const struct model_change *change, bool *ret_is_shared)
+{
+	CLEANUP(rewritten_release) struct rewritten r = {0};
+	CLEANUP(source_release) struct source changed = {0};
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	if (!rewrite_change(source, m, change, &r, &why))
+		return NULL;
+	*ret_is_shared = r.is_shared;
+	return rewritten_take_model(&r, source, &changed);
+}
+
+struct model_text text_of_model(const struct source *source)
+{
+	struct model_text text = {.source = source, .bytes = source->len, .load = load_changed};
+	size_t n;
+	const struct inclusion *all = source_inclusions(source, &n);
+
+	ARRAY_EACH(included, all, n)
+		text.bytes += source_file(source, included->number)->len;
+	return text;
+}
+
+void rewrite_moves(const struct source *source, const struct model *m,
+                   const struct replica_move *moves, size_t nmoves, struct rewritten *ret)
+{
+	CLEANUP(changed_shards_release) changed_shards changed = {0};
+
+	members_after_moves(m, moves, nmoves, &changed);
+	rewrite_members(source, m, &(struct model_change){0}, &changed, ret);
+}

@@ -1,0 +1,72 @@
+/*
+ * rewrite - declarations of the files that change replicas in a text
+ *
+ * rewrite.c says what has to change, and checks the result. rewrite_lists.c finds the lists of
+ * replicas and changes them, and list_layout.c removes and appends items in the style of a list.
+ */
+#ifndef LOADER_REWRITE_REWRITE_P_H
+#define LOADER_REWRITE_REWRITE_P_H
+
+#include "loader/rewrite/rewrite.h"
+#include "yaml/nodes.h"
+
+/* ---- rewrite_lists.c ---- */
+
+struct list_change {
+	uint32_t shard;
+	uint32_t replica; /* new replicas have the numbers after the existing ones */
+	domain_id to;     /* NO_DOMAIN: it is removed */
+	uint8_t role;     /* to be written; ROLES: the file implies it */
+};
+
+extern const char not_editable[];
+
+/*
+ * Adds the changed files and the skipped shards to `ret`. `changes` are sorted by shard and
+ * replica. Returns false if the changes of the text overlap.
+ */
+bool rewrite_lists(const struct source *source, const struct model *m,
+                   const struct list_change *changes, size_t n, struct rewritten *ret);
+
+/* Adds changes of one file to `r`, and updates its text. Returns false if any overlap. */
+bool add_text_changes(struct rewritten *r, const struct source *source,
+                      const text_changes *changes);
+
+/* ---- rewrite_keys.c ---- */
+
+/* Adds the settings of a change to `ret`. Returns false if one can't be written. */
+bool rewrite_keys(const struct source *source, const struct model *m,
+                  const struct model_change *change, struct rewritten *ret);
+
+/* ---- list_layout.c ---- */
+
+/*
+ * Appends the separator of a list or mapping: a comma in flow style, otherwise a new line with the
+ * indentation of `first`.
+ */
+void sb_add_separator(struct strbuf *sb, const struct source *s, bool flow, size_t first,
+                      const char *dash);
+/* Appends what stands between the items of this list. */
+void sb_add_item_separator(struct strbuf *sb, const struct source *s, const struct text_node *list);
+
+struct byte_range { size_t start, end; };
+typedef VEC(struct byte_range) byte_ranges;
+
+/*
+ * Adds what has to be erased with an item of a list: its dash or comma, and a line of its own.
+ * `before` is the item before it, or NULL. `ends_list`: all items after it are erased, too.
+ */
+void find_bytes_of_item(const struct source *s, const struct text_node *list,
+                        const struct text_node *before, const struct text_node *item,
+                        bool ends_list, byte_ranges *ret);
+/* Returns where new items can follow this one. A comment in its line stays with it. */
+size_t find_end_of_item(const struct source *s, const struct text_node *list,
+                        const struct text_node *item);
+/*
+ * Adds the changes after the last item that stays. `added` has the new items, each after
+ * sb_add_item_separator(), and must last as long as the changes. It can be empty.
+ */
+void end_list(const struct source *s, const struct text_node *list, const struct text_node *last,
+              const char *added, text_changes *ret);
+
+#endif

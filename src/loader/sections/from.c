@@ -1,0 +1,691 @@
+/*
+ * from - reads the key `from`, which imports domains or shards from exports of other systems
+ *
+ * Requirements, parameters and the location of replicas are set in the placement file. Exports are
+ * untrusted: they must be in the directory of the file or below it, they can't refer to other
+ * files, and messages quote them only if their format was recognized.
+ */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/glob.h"
+#include "base/messages.h"
+#include "import/exports.h"
+#include "loader/system/system_p.h"
+#include "loader/unknowns_p.h"
+#include "model/names.h"
+
+/* The shards of a service, which are consecutive. `taken`: a `from` has imported some of them. */
+struct service_shards { uint32_t service, first, end; bool taken; };
+
+/*
+ * The cache is emptied before the next export if the cached ones have more bytes. Their contents
+ * need about as much memory again.
+ */
+#define MAX_CACHED_BYTES ((uint64_t)256 << 20)
+
+/*
+ * The contents of the exports of a `from`. They are cached because most files import several
+ * services from one export. Filters such as `only` are applied later.
+ */
+struct export_contents {
+	struct strbuf cache_key;   /* everything that the contents depend on */
+	struct diag_list diags;
+	struct inventory inv;
+	VEC(struct service_shards) services;
+	struct src_pos selected;   /* the last `from` that selects one of the services, or line 0 */
+	bool has_topology;         /* the topology is from these exports */
+	bool states_checked;
+	/* with `has_topology`: by domain of the model, the kinds that know its state */
+	struct table known_states;
+};
+
+struct imported_export {
+	struct src_pos pos;        /* position of the key `from` */
+	struct scalar names, service;
+	struct text_array only, except; /* patterns for names of shards */
+	bool topology;
+	struct export_contents *contents;
+	/* index in contents->services of the service with the last returned shard */
+	size_t at;
+	domain_id *domains;        /* by machine; ROOT if not resolved yet */
+};
+
+/* ---- fields of 'from' ---- */
+
+struct from_text {
+	setting_list files;
+	struct text_array only, except;
+	struct scalar kind, names, service;
+	VEC(const char *) levels;  /* "LEVEL=LABEL" */
+};
+
+static void read_files(struct loader *l, void *target, const struct field *field)
+{
+	take_texts(l, FIELD_TARGET(target, field), "text");
+}
+
+static void read_level_keys(struct loader *l, void *target, const struct field *field)
+{
+	struct from_text *from = target;
+
+	(void)field;
+	ENTRIES_EACH(e, l, MSG_A_LEVEL_MAPPING) {
+		struct scalar key = take_text(l, "the name of a label or column");
+		if (key.text)
+			vec_push(&from->levels, arena_printf(&l->arena, "%s=%s", e.now.name, key.text));
+	}
+}
+
+RECORD(from, MSG_A_FROM_MAPPING, NULL, {"file", read_files, offsetof(struct from_text, files)},
+       {"kind", read_setting, offsetof(struct from_text, kind)}, {"levels", read_level_keys, 0},
+       {"only", read_text_array, offsetof(struct from_text, only)},
+       {"except", read_text_array, offsetof(struct from_text, except)},
+       {"names", read_setting, offsetof(struct from_text, names)},
+       {"service", read_setting, offsetof(struct from_text, service)});
+enum { FROM_FILE, FROM_KIND, FROM_LEVELS, FROM_FIELDS = COUNT_OF(from_fields) };
+
+static void check_kind(struct loader *l, struct scalar kind)
+{
+	const char *near;
+
+	if (!kind.text || export_kind_exists(kind.text, &near))
+		return;
+	struct diag *d = error_at(l, UNKNOWN_WORD, kind.pos, MSG_UNKNOWN_EXPORT_KIND,
+	                          shown(l, kind.text));
+	if (near)
+		add_hint(l, d, "did you mean '%s'?", near);
+	else
+		add_hint(l, d, "'faultline import' lists the kinds");
+}
+
+/* ---- reading exports ---- */
+
+/*
+ * Copies a diagnostic of the exports' readers into the loader's list. Warnings and notes get the
+ * position of the `from` key, where an ignore comment can suppress them. Errors keep their position
+ * in the export.
+ */
+static void forward_diag(struct loader *l, const struct imported_export *t, const struct diag *d)
+{
+	struct diag *own;
+	enum load_code code = 0;
+
+	/* the placement file sets locations and parameters, so guesses about them don't matter */
+	if (!t->topology && !strcmp(d->code, load_codes[GUESSED_OF_EXPORT].code))
+		return;
+	while (strcmp(load_codes[code].code, d->code) != 0)
+		code++;
+	if (d->severity == SEVERITY_ERROR) {
+		own = error_at(l, code, d->pos.line ? d->pos : t->pos, "%s", d->message);
+		if (d->pos.line && d->pos.file != t->pos.file)
+			load_error_also(own, t->pos, "imported here");
+	} else {
+		own = diag_add(l->errors.diags, d->code, d->severity, t->pos, "%s", d->message);
+		if (d->pos.line)
+			load_error_also(own, d->pos, "here");
+	}
+	if (d->identity)
+		load_error_identity(&l->errors, own, "%s", d->identity);
+	if (d->hint)
+		add_hint(l, own, "%s", d->hint);
+}
+
+static bool read_export(struct loader *l, struct export_contents *r, const char *kind,
+                        struct scalar written)
+{
+	const struct source *parent = source_file(l->source, written.pos.file);
+	const struct source *file = find_file(l, parent, written, true);
+	size_t before = r->diags.all.len;
+
+	if (!file)
+		return false;
+	if (file->file) /* then it isn't searched for ignore comments */
+		l->source->files->all.at[file->file - 1]->source.is_export = true;
+	l->cached_bytes += file->len;
+	struct export e = {
+		.name = file->name, .text = file->text, .len = file->len, .encoding = file->encoding,
+		.file = file->file, .kind = kind,
+	};
+	bool ok = inventory_read(&r->inv, &e);
+	/* messages about an unrecognized file must not quote it */
+	for (size_t i = before; i < r->diags.all.len && !e.title; i++)
+		r->diags.all.at[i].pos = written.pos;
+	return ok;
+}
+
+static bool read_inventory(struct loader *l, struct export_contents *r,
+                           const struct from_text *from)
+{
+	struct import_options options = {
+		.yaml = yaml_to_json,
+		.in_file = true,
+		.levels = from->levels.at,
+		.nlevels = from->levels.len,
+		.own_systems = l->own_pods,
+	};
+	bool ok = true;
+
+	inventory_init(&r->inv, &options, &r->diags);
+	for (size_t i = 0; i < from->files.len; i++)
+		ok = read_export(l, r, from->kind.text, from->files.at[i]) && ok;
+	ok = ok && inventory_finish(&r->inv);
+	for (uint32_t g = 0; ok && g + 1 < r->inv.shards.len; g++) {
+		size_t n = r->services.len;
+
+		if (!n || r->services.at[n - 1].service != r->inv.shards.at[g].service)
+			vec_push(&r->services, (struct service_shards){
+				.service = r->inv.shards.at[g].service, .first = g,
+			});
+		r->services.at[r->services.len - 1].end = g + 1;
+	}
+	return ok;
+}
+
+/* ---- cache ---- */
+
+void release_cached_exports(struct loader *l)
+{
+	for (size_t i = 0; i < l->cached_contents.len; i++) {
+		CLEANUP(free_pointer) struct export_contents *r = l->cached_contents.at[i];
+
+		inventory_release(&r->inv);
+		diag_release(&r->diags);
+		vec_free(&r->services);
+		table_release(&r->known_states);
+		sb_release(&r->cache_key);
+	}
+	vec_free(&l->cached_contents);
+	l->cached_bytes = 0;
+}
+
+/*
+ * Texts can't contain a NUL, so it separates them. The number of the including file is part of the
+ * key because paths are relative to it.
+ */
+static void make_cache_key(struct strbuf *sb, const struct from_text *from)
+{
+	for (size_t i = 0; i < from->files.len; i++) {
+		sb_addf(sb, "%u ", from->files.at[i].pos.file);
+		sb_add(sb, from->files.at[i].text);
+		sb_addc(sb, '\0');
+	}
+	sb_addc(sb, '\0');
+	sb_add(sb, from->kind.text ? from->kind.text : "");
+	for (size_t i = 0; i < from->levels.len; i++) {
+		sb_addc(sb, '\0');
+		sb_add(sb, from->levels.at[i]);
+	}
+}
+
+static struct export_contents *find_cached(const struct loader *l, const struct strbuf *cache_key)
+{
+	for (size_t i = 0; i < l->cached_contents.len; i++) {
+		struct export_contents *r = l->cached_contents.at[i];
+
+		if (r->cache_key.len == cache_key->len &&
+		    !memcmp(r->cache_key.text, cache_key->text, cache_key->len))
+			return r;
+	}
+	return NULL;
+}
+
+static bool has_doubt(const struct inventory *inv, const char *id)
+{
+	VEC_EACH(d, &inv->doubts)
+		if (!strcmp(d->id, id))
+			return true;
+	return false;
+}
+
+/*
+ * The topology is read before the systems of the file. These can recognize more pods, so `inv` has
+ * the same exports again, and may lack doubts that they raised the first time.
+ */
+static void withdraw_settled_doubts(struct loader *l, const struct inventory *inv,
+                                    const struct from_text *from)
+{
+	CLEANUP(sb_release) struct strbuf key = {0};
+
+	make_cache_key(&key, from);
+	sb_add(&key, "/0");
+	const struct export_contents *first = find_cached(l, &key);
+	if (!first)
+		return;
+	VEC_EACH(d, &first->inv.doubts)
+		if (!has_doubt(inv, d->id))
+			withdraw_exported_doubt(l, d->id);
+}
+
+/*
+ * Returns false if the exports have errors. Then the cache doesn't find them again, so that all
+ * errors are reported each time.
+ */
+static bool find_contents(struct loader *l, struct imported_export *t, const struct from_text *from)
+{
+	CLEANUP(sb_release) struct strbuf cache_key = {0};
+	bool ok = true;
+
+	make_cache_key(&cache_key, from);
+	sb_addf(&cache_key, "/%u", (unsigned)l->own_pods.n);
+	t->contents = find_cached(l, &cache_key);
+	if (!t->contents) {
+		if (l->cached_bytes > MAX_CACHED_BYTES)
+			release_cached_exports(l);
+		t->contents = xcalloc(1, sizeof(*t->contents));
+		vec_push(&l->cached_contents, t->contents);
+		ok = read_inventory(l, t->contents, from);
+		if (ok) {
+			t->contents->cache_key = cache_key;
+			cache_key = (struct strbuf){0};
+		}
+		if (ok && l->own_pods.n)
+			withdraw_settled_doubts(l, &t->contents->inv, from);
+	}
+	for (size_t i = 0; i < t->contents->diags.all.len; i++)
+		forward_diag(l, t, &t->contents->diags.all.at[i]);
+	return ok;
+}
+
+/* Notes once if neither these exports nor those of the topology show which machines were down. */
+static void check_states(struct loader *l, const struct imported_export *t)
+{
+	CLEANUP(vec_release) VEC(const struct inventory *) all = {0};
+	CLEANUP(diag_release) struct diag_list diags = {0};
+
+	if (t->contents->states_checked)
+		return;
+	t->contents->states_checked = true;
+	VEC_EACH(contents, &l->cached_contents)
+		if (*contents == t->contents || (*contents)->has_topology)
+			vec_push(&all, &(*contents)->inv);
+	inventory_report_unknown_states(&t->contents->inv, all.at, all.len, &diags);
+	VEC_EACH(d, &diags.all)
+		forward_diag(l, t, d);
+}
+
+/* ---- filters and parameters ---- */
+
+static bool is_service_selected(const struct imported_export *t, uint32_t service)
+{
+	return !t->service.text ||
+	       !strcmp(t->contents->inv.services.at[service].name, t->service.text);
+}
+
+/* Returns the index of the first shard from `next` on that matches the filters, or `end`. */
+static uint32_t next_selected(const struct imported_export *t, uint32_t next, uint32_t end)
+{
+	const struct found_shard *shards = t->contents->inv.shards.at;
+
+	if (!t->only.n && !t->except.n)
+		return next;
+	while (next < end &&
+	       ((t->only.n && !glob_matches_any(t->only.at, t->only.n, shards[next].name)) ||
+	        glob_matches_any(t->except.at, t->except.n, shards[next].name)))
+		next++;
+	return next;
+}
+
+static void store_settings(struct loader *l, const struct found_service *s)
+{
+	VEC_EACH(set, &s->settings) {
+		bool known = set->yaml;
+		for (size_t k = 0; k < l->exported_parameters.len && !known; k++)
+			known = !strcmp(l->exported_parameters.at[k].key, set->key) &&
+			        !strcmp(l->exported_parameters.at[k].value, set->value);
+		if (!known)
+			vec_push(&l->exported_parameters, (struct exported_parameter){
+												  arena_strdup(&l->arena, set->key),
+												  arena_strdup(&l->arena, set->value),
+												  s->pos,
+											  });
+	}
+}
+
+static void store_system(struct loader *l, const struct found_service *s)
+{
+	const struct exported_system *last = l->exported_systems;
+	const uint32_t service = (uint32_t)l->services.len;
+
+	if (!s->rules_out || (last && last->service == service && last->rules_out == s->rules_out))
+		return;
+	const struct exported_system own = {
+		last, service, arena_strdup(&l->arena, s->system), s->rules_out, s->pos,
+	};
+	l->exported_systems = arena_copy(&l->arena, &own, sizeof(own));
+}
+
+static void store_service_settings(struct loader *l, const struct imported_export *t)
+{
+	const struct inventory *inv = &t->contents->inv;
+	struct suggestion s = suggest_for(t->service.text ? t->service.text : "");
+	bool any = false;
+
+	VEC_EACH(shards, &t->contents->services) {
+		const struct found_service *found = &inv->services.at[shards->service];
+		if (next_selected(t, shards->first, shards->end) == shards->end)
+			continue;
+		suggest_offer(&s, found->name);
+		if (!is_service_selected(t, shards->service))
+			continue;
+		any = shards->taken = true;
+		vec_push(&l->taken_services, arena_strdup(&l->arena, found->name));
+		store_settings(l, found);
+		store_system(l, found);
+	}
+	if (t->service.text)
+		t->contents->selected = t->pos;
+	if (any || !t->service.text)
+		return;
+	struct diag *d = error_at(l, NO_SHARDS, t->service.pos, MSG_EXPORT_LACKS_SERVICE,
+	                          shown(l, t->service.text));
+	if (s.best)
+		load_error_suggest(&l->errors, d, &s);
+	else if (inv->service_order.len)
+		add_hint(l, d, "its first service is '%s'",
+		         shown(l, inv->services.at[*inv->service_order.at].name));
+}
+
+/* Returns whether a `from` with other files has imported a service with this name. */
+static bool is_name_taken(const struct loader *l, const char *service)
+{
+	VEC_EACH(taken, &l->taken_services)
+		if (!strcmp(*taken, service))
+			return true;
+	return false;
+}
+
+void report_services_left_out(struct loader *l)
+{
+	VEC_EACH(contents, &l->cached_contents) {
+		const struct export_contents *r = *contents;
+		const char *first = NULL;
+		uint32_t n = 0;
+
+		if (!r->selected.line)
+			continue;
+		VEC_EACH(shards, &r->services) {
+			const char *name = r->inv.services.at[shards->service].name;
+
+			if (shards->taken || is_name_taken(l, name))
+				continue;
+			vec_push(&l->taken_services, arena_strdup(&l->arena, name)); /* reported once */
+			first = first ? first : name;
+			n++;
+		}
+		if (!n)
+			continue;
+		const char *more = n == 1 ? "" : arena_printf(&l->arena, " and %u more", n - 1);
+		struct diag *d = diag_add(l->errors.diags, load_codes[LEFT_OUT_OF_EXPORT].code,
+		                          SEVERITY_NOTE, r->selected, MSG_EXPORT_HAS_MORE, shown(l, first),
+		                          more);
+		add_hint(l, d, "add a service with 'service: %s'", shown(l, first));
+		add_stated_doubt(l, &(struct stated_doubt){.doubt = {
+			.id = arena_printf(&l->arena, "left-out-%u", r->selected.line), .text = d->message,
+			.fix = d->hint, .reading = READING_NONE, .pos = r->selected,
+		}});
+	}
+}
+
+/* ---- taking ---- */
+
+struct imported_export *import_exports(struct loader *l, bool topology, struct src_pos pos)
+{
+	struct imported_export *t = xcalloc(1, sizeof(*t));
+	struct src_pos seen[FROM_FIELDS] = {{0}};
+	struct from_text from = {0};
+	size_t errors = l->errors.count;
+
+	t->topology = topology;
+	t->pos = pos;
+	record_read(l, &from_record, &from, seen);
+	if (!seen[FROM_FILE].line && !is_at(l, EVENT_STOP))
+		error_at(l, MISSING_KEY, t->pos, MSG_FROM_WITHOUT_FILE);
+	for (size_t i = FROM_LEVELS; i < FROM_FIELDS; i++)
+		if (seen[i].line && (i == FROM_LEVELS) != t->topology)
+			error_at(l, UNKNOWN_KEY, seen[i], MSG_FROM_KEY_MISPLACED, from_fields[i].name,
+			         t->topology ? "a service" : "the topology");
+	check_kind(l, from.kind);
+	t->names = from.names;
+	t->service = from.service;
+	t->only = from.only;
+	t->except = from.except;
+	bool ok = l->errors.count == errors && !is_at(l, EVENT_STOP) && find_contents(l, t, &from);
+	vec_free(&from.files);
+	vec_free(&from.levels);
+	if (!ok) {
+		import_release(t);
+		return NULL;
+	}
+	t->contents->has_topology |= topology;
+	if (!topology) {
+		check_states(l, t);
+		store_service_settings(l, t);
+	}
+	return t;
+}
+
+void import_release(struct imported_export *t)
+{
+	if (!t)
+		return;
+	free(t->domains);
+	free(t);
+}
+
+const struct inventory *import_inventory(const struct imported_export *t)
+{
+	return &t->contents->inv;
+}
+
+bool import_is_one_service(const struct imported_export *t)
+{
+	return t->contents->services.len == 1 || t->service.text;
+}
+
+const struct found_shard *import_next_shard(struct imported_export *t,
+                                            const struct found_shard *last)
+{
+	const struct export_contents *r = t->contents;
+	const struct found_shard *shards = r->inv.shards.at;
+	uint32_t next = last ? (uint32_t)(last - shards) + 1 : 0;
+
+	for (t->at = last ? t->at : 0; t->at < r->services.len; t->at++) {
+		const struct service_shards *s = &r->services.at[t->at];
+
+		if (next >= s->end || !is_service_selected(t, s->service))
+			continue;
+		next = next_selected(t, next > s->first ? next : s->first, s->end);
+		if (next < s->end)
+			return shards + next;
+	}
+	return NULL;
+}
+
+/* ---- mapping machines to domains ---- */
+
+/* Replaces "{}" in the `names` pattern with the machine's number, or else its name. */
+static const char *mapped_name(struct loader *l, const struct imported_export *t,
+                               const struct found_machine *m)
+{
+	const char *form = t->names.text, *hole = strstr(form, "{}");
+	const char *own = m->number ? m->number : m->name;
+
+	return hole ? arena_printf(&l->arena, "%.*s%s%s", (int)(hole - form), form, own, hole + 2) :
+	              form;
+}
+
+static domain_id domain_named(const struct loader *l, const char *name)
+{
+	const struct model *m = l->builder.model;
+	place_id found;
+
+	if (!name || resolve_place(m, name, strlen(name), &found, NULL, 0, NULL) != RESOLVE_OK ||
+	    found == ROOT || found >= m->ndomains)
+		return NO_DOMAIN;
+	return found;
+}
+
+static domain_id look_up_machine(struct loader *l, const struct imported_export *t,
+                                 const struct found_machine *m)
+{
+	const struct found_domain *own = &t->contents->inv.domains.at[m->domain];
+	const char *names[] = {own->reference, own->name, m->number, m->host};
+	domain_id found = NO_DOMAIN;
+
+	if (t->names.text)
+		return domain_named(l, mapped_name(l, t, m));
+	for (size_t i = 0; i < COUNT_OF(names) && found == NO_DOMAIN; i++)
+		found = domain_named(l, names[i]);
+	return found;
+}
+
+static domain_id find_machine(struct loader *l, const struct imported_export *t,
+                              const struct found_machine *m)
+{
+	const struct found_domain *own = &t->contents->inv.domains.at[m->domain];
+	domain_id found = look_up_machine(l, t, m);
+
+	if (found != NO_DOMAIN && own->down)
+		vec_push(&l->found_down, found);
+	if (found != NO_DOMAIN || (m->flags & FOUND_PLACEHOLDER))
+		return found;
+	struct src_pos pos = m->pos.line ? m->pos : t->pos;
+	struct diag *d = error_at(l, NO_DOMAIN_FOR_MACHINE, pos, MSG_FROM_DOMAIN_UNCLEAR,
+	                          shown(l, t->names.text ? mapped_name(l, t, m) : own->reference));
+	load_error_also(d, t->pos, "imported here");
+	if (m->number)
+		add_hint(l, d, "add it to the topology, or map its name with 'names: \"%s{}\"'",
+		         *m->word ? (char[]){*m->word, '\0'} : "");
+	else
+		add_hint(l, d, "add it to the topology, or add an export that lists the machines");
+	return NO_DOMAIN;
+}
+
+bool import_leaves_out(const struct imported_export *t, uint32_t machine)
+{
+	return (t->contents->inv.machines.at[machine].flags & FOUND_PLACEHOLDER) && t->domains &&
+	       t->domains[machine] == NO_DOMAIN;
+}
+
+bool import_domains_of(struct loader *l, struct imported_export *t, const struct found_shard *g,
+                       domain_list *ret)
+{
+	const struct found_replica *copies = t->contents->inv.replicas.at + g->first;
+	bool whole = true;
+
+	if (!t->domains)
+		t->domains = xcalloc(t->contents->inv.machines.len, sizeof(*t->domains));
+	vec_reserve(ret, g->nreplicas);
+	for (uint32_t i = 0; i < g->nreplicas; i++) {
+		domain_id *d = &t->domains[copies[i].machine];
+		if (*d == ROOT)
+			*d = find_machine(l, t, &t->contents->inv.machines.at[copies[i].machine]);
+		ret->at[i] = *d;
+		whole &= *d != NO_DOMAIN || import_leaves_out(t, copies[i].machine);
+	}
+	ret->len = whole ? g->nreplicas : 0;
+	return whole;
+}
+
+/* ---- doubts ---- */
+
+#define ALL_KINDS (UINT32_MAX >> 1) /* as found_machine.up_for */
+
+static uint8_t level_of_machines(const struct loader *l, const domain_list *machines)
+{
+	return machines->len ? l->builder.model->domains[machines->at[0]].level : 0;
+}
+
+/* `machines` replace those of the doubt. */
+static void add_exported_doubt(struct loader *l, const struct imported_export *t,
+                               const struct found_doubt *d, enum doubt_reading reading,
+                               const domain_list *machines)
+{
+	add_stated_doubt(l, &(struct stated_doubt){.doubt = {
+		.id = d->id, .text = d->text, .run = d->run, .fix = d->fix, .reading = reading,
+		.machines = machines->at, .nmachines = (uint32_t)machines->len, .pos = t->pos,
+		.spare = d->spare, .is_movable = d->is_movable,
+		.level = reading == READING_LOCATION ? level_of_machines(l, machines) : 0,
+	}});
+}
+
+/* The file describes its services itself, and a doubt whose machines it lacks isn't about it. */
+static void add_if_relevant(struct loader *l, const struct imported_export *t,
+                            const struct found_doubt *d, const domain_list *machines)
+{
+	if (!d->services.len && (machines->len || !d->machines.len))
+		add_exported_doubt(l, t, d, d->form->reading, machines);
+}
+
+/* Without services from these exports, a file can be meant for the healthy state only. */
+void import_topology_doubts(struct loader *l, struct imported_export *t, const domain_id *domains)
+{
+	const struct inventory *inv = &t->contents->inv;
+
+	VEC_EACH(m, &inv->machines)
+		if (m->domain != NOTHING && domains[m->domain] != NO_DOMAIN)
+			table_add(&t->contents->known_states, hash_mix(domains[m->domain]),
+			          m->flags & FOUND_DOWN ? ALL_KINDS : m->up_for);
+	VEC_EACH(d, &inv->doubts) {
+		CLEANUP(vec_release) domain_list machines = {0};
+
+		VEC_EACH(machine, &d->machines) {
+			const struct found_machine *m = &inv->machines.at[*machine];
+			bool matters = d->form->reading != READING_STATE ||
+			               (m->flags & (FOUND_SUSPECT | FOUND_UNCLEAR));
+
+			if (matters && domains[m->domain] != NO_DOMAIN)
+				vec_push(&machines, domains[m->domain]);
+		}
+		add_if_relevant(l, t, d, &machines);
+	}
+}
+
+/* Returns whether the exports of the topology show the state of a member in this domain. */
+static bool is_state_in_topology(const struct loader *l, const struct found_machine *m,
+                                 domain_id domain)
+{
+	VEC_EACH(contents, &l->cached_contents) {
+		const struct table *known = &(*contents)->known_states;
+		uint32_t at = table_first(known, hash_mix(domain));
+
+		if (at != TABLE_END && !(m->member_of & ~table_value(known, at)) &&
+		    (table_value(known, at) == ALL_KINDS || !(m->flags & FOUND_SUSPECT)))
+			return true;
+	}
+	return false;
+}
+
+/* Returns the domain of a doubted machine, or NO_DOMAIN if the doubt doesn't apply to it here. */
+static domain_id find_doubted_machine(struct loader *l, const struct imported_export *t,
+                                      const struct found_doubt *d, uint32_t machine)
+{
+	const struct found_machine *m = &t->contents->inv.machines.at[machine];
+	domain_id used = t->domains ? t->domains[machine] : ROOT;
+
+	if (d->form->reading != READING_STATE)
+		return used != ROOT ? used : look_up_machine(l, t, m);
+	return used == ROOT || used == NO_DOMAIN || is_state_in_topology(l, m, used) ? NO_DOMAIN : used;
+}
+
+void import_service_doubts(struct loader *l, const struct imported_export *t)
+{
+	VEC_EACH(d, &t->contents->inv.doubts) {
+		CLEANUP(vec_release) domain_list machines = {0};
+		bool is_left_out = false;
+
+		VEC_EACH(machine, &d->machines) {
+			domain_id domain = find_doubted_machine(l, t, d, *machine);
+
+			if (domain != NO_DOMAIN)
+				vec_push(&machines, domain);
+			is_left_out |= import_leaves_out(t, *machine);
+		}
+		if (is_left_out && d->form->reading == READING_STATE)
+			add_exported_doubt(l, t, d, READING_MORE, &(domain_list){0});
+		else
+			add_if_relevant(l, t, d, &machines);
+	}
+}

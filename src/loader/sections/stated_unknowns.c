@@ -1,0 +1,153 @@
+/* stated_unknowns - reads the section `doubts`, in which imports write what they left unknown */
+#include <stddef.h>
+#include <string.h>
+
+#include "base/messages.h"
+#include "loader/loader_p.h"
+#include "loader/unknowns_p.h"
+
+struct doubt_text {
+	struct scalar text, assumes, reading, level, run, fix, spare, movable, restarts;
+	domain_list machines;
+	setting_list services;
+	VEC(struct other_value) otherwise;
+};
+
+static void read_machines(struct loader *l, void *target, const struct field *field)
+{
+	ITEMS_EACH(l)
+		take_domains(l, FIELD_TARGET(target, field));
+}
+
+static void read_service_names(struct loader *l, void *target, const struct field *field)
+{
+	take_texts(l, FIELD_TARGET(target, field), "the name of a service");
+}
+
+static void read_other_values(struct loader *l, void *target, const struct field *field)
+{
+	struct doubt_text *d = target;
+
+	(void)field;
+	ENTRIES_EACH(e, l, "a mapping from keys of the services to their other values") {
+		struct scalar value = take_text(l, "a single value");
+
+		if (value.text)
+			vec_push(&d->otherwise, (struct other_value){e.now.name, value.text});
+	}
+}
+
+RECORD(doubt, "a mapping with 'text' and 'reading'", NULL,
+	{"text", read_setting, offsetof(struct doubt_text, text)},
+	{"assumes", read_setting, offsetof(struct doubt_text, assumes)},
+	{"reading", read_setting, offsetof(struct doubt_text, reading)},
+	{"machines", read_machines, offsetof(struct doubt_text, machines)},
+	{"level", read_setting, offsetof(struct doubt_text, level)},
+	{"services", read_service_names, offsetof(struct doubt_text, services)},
+	{"spare", read_setting, offsetof(struct doubt_text, spare)},
+	{"movable", read_setting, offsetof(struct doubt_text, movable)},
+	{"restarts", read_setting, offsetof(struct doubt_text, restarts)},
+	{"else", read_other_values, 0},
+	{"run", read_setting, offsetof(struct doubt_text, run)},
+	{"fix", read_setting, offsetof(struct doubt_text, fix)});
+
+/* Returns -1 after an error. */
+static int parse_reading(struct loader *l, struct scalar word)
+{
+	const char *words[STATED_READINGS + 1] = {NULL};
+
+	memcpy(words, reading_names, STATED_READINGS * sizeof(*words));
+	return parse_word(l, UNKNOWN_WORD, "reading", word, words);
+}
+
+/* Returns the keys that a doubt with this reading lacks, as a text for a message, or NULL. */
+static const char *missing_keys(const struct doubt_text *d, enum doubt_reading reading)
+{
+	if (reading != READING_NONE && !d->text.text)
+		return "'text', what is unknown";
+	if (d->assumes.text && !d->services.len)
+		return "'services' for 'assumes'";
+	if (reading == READING_LOCATION && !d->level.text)
+		return "'level', at which the location of its machines is unknown";
+	if (reading == READING_LEADER && !d->services.len)
+		return "'services', whose leaders are unknown";
+	if ((reading == READING_BUDGET || reading == READING_EVICTION || d->spare.text) &&
+	    !d->machines.len)
+		return "'machines', with the machine of each pod";
+	if (reading == READING_VALUE && !(d->services.len && d->otherwise.len))
+		return "'services' and 'else', the values that they have under this reading";
+	return NULL;
+}
+
+static void parse_pod_keys(struct loader *l, const struct doubt_text *d, struct doubt *ret)
+{
+	static const char *const truths[] = {"false", "true", NULL};
+	const bool counts_pods = ret->reading == READING_MORE || ret->reading == READING_BUDGET ||
+	                         ret->reading == READING_EVICTION;
+
+	if (d->spare.text && !counts_pods)
+		error_at(l, UNKNOWN_WORD, d->spare.pos, MSG_DOUBT_SPARE);
+	else if (d->spare.text)
+		parse_number(l, d->spare, 0, UINT32_MAX - 1, &ret->spare);
+	if (d->movable.text)
+		ret->is_movable = parse_word(l, UNKNOWN_WORD, "value", d->movable, truths) > 0;
+	if (d->restarts.text && ret->reading != READING_MORE)
+		error_at(l, UNKNOWN_WORD, d->restarts.pos, MSG_DOUBT_RESTARTS);
+	else
+		ret->restarts = d->restarts.text;
+}
+
+/* Adds the doubt once for each of its services. */
+static void add_from_text(struct loader *l, const struct entry *entry, const struct doubt_text *d,
+                          enum doubt_reading reading)
+{
+	struct stated_doubt stated = {
+		.doubt = {.id = entry->name, .text = d->text.text, .run = d->run.text, .fix = d->fix.text,
+		          .assumes = d->assumes.text,
+		          .reading = reading, .machines = d->machines.at,
+		          .nmachines = (uint32_t)d->machines.len, .pos = entry->pos},
+		.otherwise = d->otherwise.at, .notherwise = (uint32_t)d->otherwise.len, .is_written = true,
+	};
+
+	parse_pod_keys(l, d, &stated.doubt);
+	if (d->level.text)
+		stated.doubt.level = find_level(l, d->level.text, strlen(d->level.text), d->level.pos);
+	if (!d->services.len)
+		add_stated_doubt(l, &stated);
+	VEC_EACH(name, &d->services) {
+		stated.service = name->text;
+		stated.service_pos = name->pos;
+		add_stated_doubt(l, &stated);
+	}
+}
+
+static void check_and_add(struct loader *l, const struct entry *entry, const struct doubt_text *d)
+{
+	if (!(d->text.text || d->assumes.text) || !d->reading.text) {
+		error_at(l, MISSING_KEY, entry->pos, MSG_DOUBT_INCOMPLETE);
+		return;
+	}
+	int reading = parse_reading(l, d->reading);
+	if (reading < 0)
+		return;
+	const char *missing = missing_keys(d, (enum doubt_reading)reading);
+	if (missing)
+		error_at(l, MISSING_KEY, d->reading.pos, MSG_READING_INCOMPLETE, reading_names[reading],
+		         missing);
+	else
+		add_from_text(l, entry, d, (enum doubt_reading)reading);
+}
+
+void read_doubts(struct loader *l)
+{
+	SECTION_EACH(e, l, SECTION_DOUBTS, "a mapping from IDs to doubts") {
+		struct doubt_text d = {0};
+		size_t errors = l->errors.count;
+
+		check_name(l, "doubt", e.now.name, e.now.len, e.now.pos);
+		record_read(l, &doubt_record, &d, NULL);
+		if (l->errors.count == errors && !is_at(l, EVENT_STOP))
+			check_and_add(l, &e.now, &d);
+		free_all(d.machines.at, d.services.at, d.otherwise.at);
+	}
+}

@@ -1,0 +1,121 @@
+/* advice_json - advice as JSON */
+#include "output/advice_json.h"
+
+#include "model/service.h"
+#include "model/shard.h"
+
+static const char *verb_of_edit(const struct replica_edit *edit)
+{
+	if (edit->from == NO_DOMAIN)
+		return "add";
+	if (edit->to == NO_DOMAIN)
+		return "remove";
+	return edit->from == edit->to ? "role" : "move";
+}
+
+static void json_edit(struct json *j, const struct advice *a, size_t i)
+{
+	const struct model *m = j->model;
+	const struct replica_edit *edit = &a->change.edits[i];
+	const domain_id around = parent_of_new_machine(a, i);
+
+	json_add(j, "{do: %s, service: name %u, shard: name %u", verb_of_edit(edit),
+	         m->services[model_service_of(m, edit->shard)].name, m->shards[edit->shard].name);
+	json_add(j, "from: place %u, to: place %u, new_machine_in: place %u, role: ?%s}", edit->from,
+	         around == NO_DOMAIN ? edit->to : NO_PLACE, around,
+	         edit->role < ROLES ? role_info[edit->role].name : NULL);
+}
+
+static void json_change(struct json *j, const struct advice *a)
+{
+	const struct model_change *change = &a->change;
+
+	if (!change->nedits && !change->nsettings)
+		return;
+	json_open_array(j, "edits");
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		json_add(j, "{do: 'set', service: name %u, key: %s, value: %s, replaces: ?%s}",
+		         j->model->services[setting->service].name, setting->key, setting->value,
+		         *setting->replaces ? setting->replaces : NULL);
+	for (size_t i = 0; i < change->nedits; i++)
+		json_edit(j, a, i);
+	json_close(j);
+}
+
+static void json_actions(struct json *j, const struct advice *a)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	if (!a->nsteps)
+		return;
+	sb_add_sequence(&text, a->model, a->steps, a->nsteps);
+	json_text(j, "actions", sb_text(&text));
+}
+
+static void json_options(struct json *j, const struct advice *a)
+{
+	if (!a->noptions)
+		return;
+	json_open_array(j, "options");
+	ARRAY_EACH(word, a->options, a->noptions)
+		json_text(j, NULL, *word);
+	json_close(j);
+}
+
+static void json_lacking(struct json *j, const struct lacking_domains *x)
+{
+	if (!x->count)
+		return;
+	json_add(j, "lacks: {service: name %u, level: %s, count: %u, inside: place %u",
+	         j->model->services[x->service].name, j->model->levels[x->level - 1], x->count,
+	         x->inside == ROOT ? NO_PLACE : x->inside);
+	json_add(j, "replicas: %u, moves: %u}", x->new_replicas, x->moves);
+}
+
+static void json_notes(struct json *j, const struct advice *a, const char *key,
+                       enum advice_note_kind kind)
+{
+	CLEANUP(vec_release) VEC(const char *) texts = {0};
+
+	ARRAY_EACH(note, a->notes, a->nnotes)
+		if (note->kind == kind)
+			vec_push(&texts, note->text);
+	if (!texts.len)
+		return;
+	vec_push(&texts, NULL);
+	json_texts(j, key, texts.at);
+}
+
+void json_advice_members(struct json *j, const struct advice *a)
+{
+	static const char *const kinds[] = {
+		[ADVICE_CHANGES] = "change", [ADVICE_ACCEPTS] = "accept", [ADVICE_LACKS] = "lacks",
+	};
+	const struct model *outer = j->model;
+
+	j->model = a->model;
+	json_text(j, "kind", kinds[a->kind]);
+	json_change(j, a);
+	json_actions(j, a);
+	json_options(j, a);
+	json_lacking(j, &a->lacking);
+	json_notes(j, a, "how", NOTE_HOW);
+	json_notes(j, a, "if", NOTE_IF);
+	json_notes(j, a, "costs", NOTE_COST);
+	json_notes(j, a, "remains", NOTE_REMAINS);
+	j->model = outer;
+}
+
+void json_advice_set(struct json *j, const struct advice_set *set)
+{
+	if (!set)
+		return;
+	json_open_array(j, "advice");
+	ARRAY_EACH(a, set->at, set->n) {
+		json_open_object(j, NULL);
+		json_advice_members(j, a);
+		json_close(j);
+	}
+	json_close(j);
+	json_add(j, "advice_ran_out: ?!%d", set->ran_out);
+}

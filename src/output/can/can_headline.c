@@ -1,0 +1,146 @@
+/* can_headline - the first line of `faultline can`: the verdict, the question, and one count */
+#include "output/can/can_p.h"
+
+#include "base/prose.h"
+#include "output/can/harm_words.h"
+#include "output/words/phrases.h"
+#include "output/words/vocabulary.h"
+
+/* ---- a yes ---- */
+
+static bool is_down_already(const struct maintenance_question *q)
+{
+	const struct model *m = engine_model(state_engine(q->start));
+
+	ARRAY_EACH(a, q->step->actions, q->step->nactions) {
+		const bool is_down = a->place < m->ndomains ? state_gone(q->start, a->place) != 0
+		                                            : state_mark(q->start, a->place) != MARK_NONE;
+
+		if (!is_down)
+			return false;
+	}
+	return true;
+}
+
+static void count_service(struct service_count *count, uint32_t service)
+{
+	if (!count->n++)
+		count->first = service;
+}
+
+/* Counts the services in the table that run, and those of them without a spare. */
+static void count_running(const struct outcome_table *t, struct service_count *ret_running,
+                          struct service_count *ret_weak)
+{
+	const struct model *m = t->model;
+	CLEANUP(free_pointer) trouble_set *troubles = xcalloc(m->nservices + 1ul, sizeof(*troubles));
+	CLEANUP(free_pointer) bool *has_row = xcalloc(m->nservices + 1ul, sizeof(*has_row));
+
+	VEC_EACH(line, &t->lines) {
+		troubles[owner_of_service(m, line->service)] |= line->troubles;
+		has_row[owner_of_service(m, line->service)] = true;
+	}
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		if (!has_row[v] || troubles[v] & STOP_TROUBLES)
+			continue;
+		count_service(ret_running, v);
+		if (troubles[v] & TROUBLE_NO_SPARE)
+			count_service(ret_weak, v);
+	}
+}
+
+static void add_allowed_stops(struct strbuf *sb, const name_list *names)
+{
+	enum { MOST_NAMES = 3 };
+
+	/* a count never stands for a single one */
+	sb_add_names(sb, names->at, names->len > MOST_NAMES + 1 ? MOST_NAMES : names->len, names->len);
+	sb_add(sb, names->len == 1 ? " stops, as allowed" : " stop, as allowed");
+}
+
+static void add_what_runs(struct strbuf *sb, struct can_parts *c,
+                          const struct outcome_table *t)
+{
+	const bool is_one = c->question->step->nactions == 1;
+	struct service_count running = {0}, weak = {0};
+	CLEANUP(vec_release) name_list stopped = {0};
+
+	count_running(t, &running, &weak);
+	list_allowed_stops(c, &stopped);
+	if (!running.n && takes_unsure_member(c))
+		sb_add(sb, is_one ? "No service needs it now" : "No service needs them now");
+	else if (is_down_already(c->question) && !takes_unsure_member(c))
+		sb_add(sb, is_one ? "It is down already" : "They are down already");
+	else if (stopped.len)
+		add_allowed_stops(sb, &stopped);
+	else if (!t->lines.len && !c->drained[DRAIN_NODE].len && !c->drained[DRAIN_RESTART].len)
+		sb_add(sb, is_one ? "No service uses it" : "No service uses them");
+	else if (!running.n)
+		sb_add(sb, "No service stops because of it");
+	else if (weak.n)
+		sb_add_services_with(sb, t->model, weak, CONDITION_NO_SPARE, MOOD_WOULD);
+	else
+		sb_add_services_with(sb, t->model, running, CONDITION_RUNNING, MOOD_IS);
+}
+
+/* ---- a no ---- */
+
+/* Returns false if the step adds no problem to any service, apart from stops that are allowed. */
+static bool add_new_problems(struct strbuf *sb, const struct model *m, const harmed_list *harmed)
+{
+	CLEANUP(free_pointer) trouble_set *troubles = xcalloc(m->nservices + 1ul, sizeof(*troubles));
+	trouble_set all = 0;
+
+	VEC_EACH(h, harmed) {
+		if (is_allowed_to_stop(m, h->shard) && h->troubles & STOP_TROUBLES)
+			continue;
+		troubles[model_service_of(m, h->shard)] |= h->troubles & ~RESERVE_TROUBLES;
+		all |= h->troubles & ~RESERVE_TROUBLES;
+	}
+	if (all)
+		sb_add_overall(sb, m, troubles, MOOD_WOULD);
+	return all != 0;
+}
+
+static void add_worst_objection(struct strbuf *sb, const struct can_parts *c)
+{
+	static const char *const reasons[SHARD_HARMS] = {
+		[HARM_HEADROOM] = "Too little headroom would be left",
+		[HARM_RECENT_WRITES] = "Writes could be lost",
+		[HARM_DATA] = "Data could be lost",
+		[HARM_REPAIR] = "It is needed to end an outage",
+		[HARM_UNUSABLE] = "A service on it can't work as configured",
+	};
+	const struct maintenance_answer *a = c->answer;
+	const struct model *m = c->form.model;
+
+	if (add_new_problems(sb, m, &a->harmed))
+		return;
+	if (a->harmed.len && reasons[a->harmed.at->harm])
+		sb_add(sb, reasons[a->harmed.at->harm]);
+	else if (a->is_unsettled)
+		sb_add(sb, "The cluster hasn't settled");
+	else if (a->overloaded != NO_DOMAIN)
+		sb_add_phrase(sb, m, "{place %u} would be overloaded", a->overloaded);
+	else if (a->blocking.len && a->blocking.at->doubt->reading == READING_EVICTION)
+		sb_add(sb, "A workload would stop");
+	else
+		sb_add(sb, "A disruption budget forbids it");
+}
+
+void set_can_headline(struct can_parts *c, const struct outcome_table *t)
+{
+	const struct maintenance_answer *a = c->answer;
+	CLEANUP(sb_release) struct strbuf question = {0}, count = {0};
+
+	sb_add_question(&question, c->question, a->allowed || is_answer_unknown(a));
+	if (is_answer_unknown(a)) {
+		answer_headline(&c->form, "no", TONE_WARNING, "can't tell whether %s.", sb_text(&question));
+	} else if (a->allowed) {
+		add_what_runs(&count, c, t);
+		answer_headline(&c->form, "yes", TONE_STRONG, "%s. %s.", sb_text(&question), sb_text(&count));
+	} else {
+		add_worst_objection(&count, c);
+		answer_headline(&c->form, "no", TONE_BAD, "%s. %s.", sb_text(&question), sb_text(&count));
+	}
+}

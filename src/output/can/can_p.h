@@ -1,0 +1,82 @@
+/* can - the parts of the answer of `faultline can`. Text and JSON show the same rows and lines. */
+#ifndef OUTPUT_CAN_CAN_P_H
+#define OUTPUT_CAN_CAN_P_H
+
+#include "analysis/can/caveats.h"
+#include "output/can/can_report.h"
+
+typedef VEC(const char *) name_list;
+
+/* What the parts are made from. */
+struct can_parts {
+	const struct maintenance_question *question;
+	const struct maintenance_answer *answer;
+	const struct can_report *report;
+	struct caveats caveats;
+	struct named_doubt named; /* what a yes rests on, or what explains a no */
+	name_list drained[DRAIN_FACTS]; /* of a yes: the names with each fact on the drained nodes */
+	struct answer_form form;
+};
+
+/* ---- can_headline.c ---- */
+
+/* `t` has the shards that the step concerns. */
+void set_can_headline(struct can_parts *c, const struct outcome_table *t);
+
+/* ---- can_members.c ---- */
+
+/* Adds the members that are down, behind or in doubt, and what --settled waits for. */
+void add_can_members(struct can_parts *c);
+/* Returns whether the step takes a member that serves nothing, but isn't known to be down. */
+bool takes_unsure_member(const struct can_parts *c);
+/* Says what to do about members that are behind. Waiting doesn't help one that is locked. */
+void add_catching_up(struct can_parts *c, const place_id *machines, size_t n);
+/* Returns what exports show about a machine, which can be nothing. */
+struct seen_member seen_member_at(const struct can_parts *c, domain_id machine);
+void list_unasked_members(const struct can_parts *c, place_list *ret);
+
+/* ---- can_commands.c ---- */
+
+/* Returns a command with the address and the options of the cluster that was asked, if any was. */
+const char *aimed_command(const struct can_parts *c, const char *command);
+/* Returns the whole command for a handover in that cluster, or NULL. */
+const char *aimed_handover(const struct can_parts *c, const struct leader_handover *h);
+/* Aims the commands of all lines. */
+void aim_can_commands(struct can_parts *c);
+
+/* ---- can_objections.c: for a no ---- */
+
+/* Adds the reasons that no row shows: doubts, budgets, load and headroom. */
+void add_can_objections(struct can_parts *c);
+
+/* ---- can_advice.c: for a no ---- */
+
+/* Adds what to do `first`, and `instead`. */
+void add_can_advice(struct can_parts *c);
+
+/* ---- can_precautions.c: for a yes ---- */
+
+/* Adds what must stay up meanwhile, and what to do before and afterward. */
+void add_can_precautions(struct can_parts *c, const struct outcome_table *t);
+
+/* ---- can_pods.c: for a yes ---- */
+
+/* Sets `drained`. */
+void find_drained_pods(struct can_parts *c);
+/* Returns the command that drains the Kubernetes nodes of the step, or NULL if it has none. */
+const char *drain_command(struct can_parts *c);
+void add_can_pods(struct can_parts *c);
+
+/* ---- can_stops.c ---- */
+
+bool is_allowed_to_stop(const struct model *m, uint32_t shard);
+/* Lists the services and Kubernetes workloads that the step stops, and that may stop. */
+void list_allowed_stops(const struct can_parts *c, name_list *ret);
+/* For a no because of services that may stop, says that their data is the reason. */
+void add_protected_data(struct can_parts *c);
+
+/* ---- can_json.c ---- */
+
+void can_json(FILE *out, struct can_parts *c);
+
+#endif

@@ -1,0 +1,113 @@
+/* can_pods - what a yes of `faultline can` means for pods, and the command that drains them */
+#include "output/can/can_p.h"
+
+#include <string.h>
+
+#include "base/prose.h"
+#include "base/text.h"
+
+enum { MOST_NAMED = 4 };
+
+static bool drains_machine(const struct can_parts *c, domain_id machine)
+{
+	ARRAY_EACH(a, c->question->step->actions, c->question->step->nactions)
+		if (a->verb == VERB_DRAIN && place_covers(c->form.model, a->place, machine))
+			return true;
+	return false;
+}
+
+static int compare_names(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static void sort_without_repeats(name_list *names)
+{
+	size_t kept = 0;
+
+	vec_sort(names, compare_names);
+	VEC_EACH(name, names)
+		if (!kept || strcmp(*name, names->at[kept - 1]) != 0)
+			names->at[kept++] = *name;
+	names->len = kept;
+}
+
+void find_drained_pods(struct can_parts *c)
+{
+	ARRAY_EACH(f, c->report->node_facts, c->report->nnode_facts)
+		if (drains_machine(c, f->machine))
+			vec_push(&c->drained[f->fact], f->name);
+	VEC_EACH(shard, &c->answer->restarted)
+		vec_push(&c->drained[DRAIN_RESTART], answer_text(&c->form, "{shard %u}", *shard));
+	for (int fact = 0; fact < DRAIN_FACTS; fact++)
+		sort_without_repeats(&c->drained[fact]);
+}
+
+const char *drain_command(struct can_parts *c)
+{
+	CLEANUP(sb_release) struct strbuf command = {0};
+
+	if (!c->drained[DRAIN_NODE].len)
+		return NULL;
+	sb_add(&command, "kubectl drain");
+	VEC_EACH(node, &c->drained[DRAIN_NODE]) {
+		sb_addc(&command, ' ');
+		sb_add_shell_word(&command, *node, "_-.");
+	}
+	sb_add(&command, " --ignore-daemonsets");
+	if (c->drained[DRAIN_SCRATCH].len)
+		sb_add(&command, " --delete-emptydir-data");
+	if (c->drained[DRAIN_UNMANAGED].len)
+		sb_add(&command, " --force");
+	return answer_text(&c->form, "{text %s}", sb_text(&command));
+}
+
+/* Adds a line about the workloads with a fact, if there are any. Both texts have one slot. */
+static void add_fact(struct can_parts *c, enum drain_fact fact, enum answer_label label,
+                     const char *about_one, const char *about_several)
+{
+	const name_list *all = &c->drained[fact];
+	const size_t shown = c->report->detail == DETAIL_ALL || all->len < MOST_NAMED ? all->len
+	                                                                              : MOST_NAMED;
+	CLEANUP(sb_release) struct strbuf names = {0};
+
+	if (!all->len)
+		return;
+	sb_add_names(&names, all->at, shown, all->len);
+	answer_line(&c->form, label, all->len == 1 ? about_one : about_several, sb_text(&names));
+}
+
+static void add_unknown_leaders(struct can_parts *c)
+{
+	const struct model *m = c->form.model;
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		const uint32_t shard = m->services[v].first_shard;
+
+		if (is_leader_unknown(m, v) && m->services[v].nshards &&
+		    state_outcome(c->answer->after, shard)->live <
+		        state_outcome(c->question->start, shard)->live)
+			vec_push(&services, v);
+	}
+	if (services.len)
+		answer_line(&c->form, LABEL_LEADERS, "%s may have to elect a new one",
+		            answer_list(&c->form, services.at, services.len, MOST_NAMED,
+		                        sb_add_name_of_service));
+}
+
+void add_can_pods(struct can_parts *c)
+{
+	const char *command = drain_command(c);
+
+	if (command) {
+		answer_line(&c->form, LABEL_RUN, "%s", "");
+		answer_command(&c->form, "%s", command);
+	}
+	add_fact(c, DRAIN_RESTART, LABEL_THEN, "%s restarts elsewhere", "%s restart elsewhere");
+	add_fact(c, DRAIN_SCRATCH, LABEL_THEN, "%s loses what is in its emptyDir",
+	         "%s lose what is in their emptyDirs");
+	add_fact(c, DRAIN_SWITCHOVER, LABEL_LEADERS, "the operator of %s switches over after the cordon",
+	         "the operators of %s switch over after the cordon");
+	add_unknown_leaders(c);
+}

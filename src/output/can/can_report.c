@@ -1,0 +1,125 @@
+/* can_report - puts the answer of `faultline can` together, and prints it */
+#include "output/can/can_p.h"
+
+#include "output/words/step_lines.h"
+#include "output/words/unknown_lines.h"
+#include "output/words/unknown_words.h"
+
+/* ---- the table ---- */
+
+static void add_table(struct can_parts *c, struct outcome_table *t)
+{
+	const struct maintenance_question *q = c->question;
+	CLEANUP(free_pointer) bool *concerned = find_concerned_shards(q, c->answer);
+	CLEANUP(free_pointer) doubt_bits *doubted = NULL;
+	const deciding_list *doubts = &c->answer->doubts;
+
+	if (doubts->len)
+		doubted = find_doubted_shards(c->answer->after, q->pause, doubts);
+	outcome_table_init(t, &(struct outcome_source){
+		.state = c->answer->after, .only = concerned, .machines = c->answer->machines,
+		.doubts = doubted, .ndoubts = doubts->len,
+		.accepted_pause = q->pause == DURATION_NONE ? NULL : &q->pause});
+	answer_add_outcome_rows(&c->form, t, TENSE_THEN, c->report->detail);
+}
+
+/* ---- lines of every answer ---- */
+
+static void add_age(struct can_parts *c)
+{
+	static const struct { int64_t seconds; const char *name; } units[] = {
+		{86400, "days"}, {3600, "hours"}, {60, "minutes"},
+	};
+	const struct old_export *oldest = &c->report->oldest;
+	size_t unit = 0;
+
+	if (!oldest->name)
+		return;
+	while (unit + 1 < COUNT_OF(units) && oldest->seconds < 2 * units[unit].seconds)
+		unit++;
+	answer_line(&c->form, LABEL_ASSUMES,
+	            "nothing has changed since {file %s} was written, %ju %s ago", oldest->name,
+	            (uintmax_t)(oldest->seconds / units[unit].seconds), units[unit].name);
+}
+
+static void add_unchecked(struct can_parts *c)
+{
+	CLEANUP(vec_release) doubt_list doubts = {0};
+
+	list_unchecked_doubts(c->question->start, c->question->step, &doubts);
+	VEC_EACH(d, &doubts) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		sb_add_doubt(&text, c->form.model, *d);
+		answer_line(&c->form, LABEL_NOT_CHECKED, "%s", sb_text(&text));
+	}
+}
+
+static void add_lines(struct can_parts *c, const struct outcome_table *t)
+{
+	const struct maintenance_answer *a = c->answer;
+	const enum detail detail = c->report->detail;
+
+	add_can_members(c);
+	add_age(c);
+	answer_add_causes(&c->form, t, detail);
+	if (a->allowed) {
+		add_can_precautions(c, t);
+		add_unchecked(c);
+	} else {
+		add_can_objections(c);
+		add_can_advice(c);
+	}
+	if (detail == DETAIL_ALL)
+		answer_add_leader_moves(&c->form, &a->leader_moves, a->machines);
+	if (detail == DETAIL_ALL && !a->allowed)
+		answer_add_pauses(&c->form, t, detail);
+	answer_add_named_doubt(&c->form, &c->named, detail);
+	answer_add_assumed_doubts(&c->form);
+	answer_add_ignored_settings(&c->form, a->after);
+	if (a->allowed)
+		answer_add_client_duties(&c->form, a->after);
+}
+
+/* ---- the answer ---- */
+
+static void can_parts_begin(struct can_parts *c, const struct can_report *r)
+{
+	const struct maintenance_answer *a = r->answer;
+	CLEANUP(outcome_table_release) struct outcome_table t;
+
+	*c = (struct can_parts){.question = r->question, .answer = a, .report = r,
+	                        .form.model = engine_model(state_engine(a->after))};
+	c->form.pause_limit = r->question->pause;
+	find_caveats(r->question, a, r->from_exports, &c->caveats);
+	if (a->allowed)
+		find_assumption(a->after, r->question->pause, &c->named);
+	else if (!is_answer_unknown(a))
+		find_doubt_about_stop(a->after, &c->named);
+	if (a->allowed)
+		find_drained_pods(c);
+	add_table(c, &t);
+	set_can_headline(c, &t);
+	add_lines(c, &t);
+	aim_can_commands(c);
+}
+
+static void can_parts_release(struct can_parts *c)
+{
+	for (int fact = 0; fact < DRAIN_FACTS; fact++)
+		vec_free(&c->drained[fact]);
+	caveats_release(&c->caveats);
+	named_doubt_release(&c->named);
+	answer_release(&c->form);
+}
+
+void can_print(FILE *out, enum format format, const struct can_report *r)
+{
+	CLEANUP(can_parts_release) struct can_parts c;
+
+	can_parts_begin(&c, r);
+	if (format == FORMAT_JSON)
+		can_json(out, &c);
+	else
+		answer_print(out, &c.form, r->look);
+}

@@ -1,0 +1,61 @@
+/* can_stops - services that are allowed to stop, in an answer of `faultline can` */
+#include "output/can/can_p.h"
+
+#include "analysis/unknowns/interpretations.h"
+
+enum { MOST_SERVICES = 5 };
+
+typedef VEC(uint32_t) can_services;
+
+bool is_allowed_to_stop(const struct model *m, uint32_t shard)
+{
+	return m->services[owner_of_service(m, model_service_of(m, shard))].may_stop;
+}
+
+static void list_stopped_workloads(const struct can_parts *c, name_list *ret)
+{
+	const struct maintenance_question *q = c->question;
+
+	DOUBTS_EACH(d, c->form.model, NO_SERVICE)
+		if (d->reading == READING_EVICTION && d->is_assumed && d->workload &&
+		    count_taken_pods(q->start, q->step, d) > d->spare)
+			vec_push(ret, d->workload);
+}
+
+void list_allowed_stops(const struct can_parts *c, name_list *ret)
+{
+	const struct model *m = c->form.model;
+
+	for (uint32_t v = 0; v < count_own_services(m); v++) {
+		const struct service *sv = &m->services[v];
+
+		for (uint32_t shard = sv->first_shard;
+		     sv->may_stop && shard < sv->first_shard + sv->nshards; shard++) {
+			if (is_running(state_outcome(c->answer->after, shard)) ||
+			    !is_running(state_outcome(c->question->start, shard)))
+				continue;
+			vec_push(ret, str_text(m->strings, sv->name));
+			break;
+		}
+	}
+	list_stopped_workloads(c, ret);
+}
+
+void add_protected_data(struct can_parts *c)
+{
+	const struct model *m = c->form.model;
+	CLEANUP(free_pointer) bool *is_harmed = xcalloc(m->nservices + 1ul, sizeof(*is_harmed));
+	CLEANUP(vec_release) can_services services = {0};
+
+	VEC_EACH(h, &c->answer->harmed)
+		is_harmed[owner_of_service(m, model_service_of(m, h->shard))] = true;
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (is_harmed[v] && m->services[v].may_stop)
+			vec_push(&services, v);
+	if (!services.len)
+		return;
+	const char *names =
+		answer_list(&c->form, services.at, services.len, MOST_SERVICES, sb_add_name_of_service);
+
+	answer_line(&c->form, LABEL_WHY, "%s may stop, but not lose data", names);
+}

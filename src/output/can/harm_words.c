@@ -1,0 +1,135 @@
+/* harm_words - the question of `can`, and the reasons for a no. */
+#include "output/can/harm_words.h"
+
+#include "output/words/phrases.h"
+#include "output/words/vocabulary.h"
+#include "output/words/why_words.h"
+
+#define PLACES_NAMED 3u
+
+const char *const harm_keys[SHARD_HARMS] = {
+	[HARM_HEADROOM] = "headroom", [HARM_REPAIR] = "repair", [HARM_UNUSABLE] = "unusable",
+	[HARM_PARTIAL] = "partial", [HARM_PAUSE] = "pause", [HARM_READS] = "reads",
+	[HARM_WRITES] = "writes", [HARM_RECENT_WRITES] = "recent-writes", [HARM_DATA] = "data",
+};
+
+typedef VEC(uint32_t) id_list;
+
+/* ---- the question ---- */
+
+/* Adds the places that the step has with a verb. Returns their number. */
+static size_t add_places_with(struct strbuf *sb, const struct model *m, const struct step *step,
+                              enum verb verb)
+{
+	CLEANUP(vec_release) id_list places = {0};
+
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (a->verb == verb)
+			vec_push(&places, a->place);
+	sb_add_list_of(sb, m, places.at, places.len, PLACES_NAMED, sb_add_place);
+	return places.len;
+}
+
+static const char *participle(enum verb verb)
+{
+	return verb == VERB_DRAIN ? "drained" : "killed";
+}
+
+void sb_add_question(struct strbuf *sb, const struct maintenance_question *q, bool can)
+{
+	const struct model *m = engine_model(state_engine(q->start));
+	const enum verb verb = q->step->actions[0].verb;
+	const enum verb other = verb == VERB_DRAIN ? VERB_KILL : VERB_DRAIN;
+	const size_t n = add_places_with(sb, m, q->step, verb);
+
+	sb_addf(sb, " %s be %s", can ? "can" : "can't", participle(verb));
+	if (n < q->step->nactions) {
+		sb_add(sb, " with ");
+		add_places_with(sb, m, q->step, other);
+		sb_addf(sb, " %s", participle(other));
+	} else if (n > 1) {
+		sb_add(sb, " together");
+	}
+}
+
+/* ---- reasons ---- */
+
+void sb_add_why_harmed(struct strbuf *sb, const struct state *after, const struct harmed_shard *h)
+{
+	CLEANUP(shard_why_release) struct shard_why why = explain_shard(after, h->shard);
+	const bool is_about_either = h->harm == HARM_PARTIAL || h->harm == HARM_UNUSABLE;
+	const bool lacks_writes = why.outcome.writes != ANSWER_YES;
+
+	if (h->harm == HARM_WRITES || (lacks_writes && (is_about_either || h->harm == HARM_REPAIR)))
+		why_write(sb, &why);
+	else if (h->harm == HARM_READS || is_about_either)
+		why_read(sb, &why);
+	else if (h->harm == HARM_RECENT_WRITES || h->harm == HARM_DATA)
+		why_data(sb, &why);
+	else if (h->harm == HARM_PAUSE) /* it is too long, so it must not look shorter */
+		why_rto(sb, why.model, h->shard, &why.outcome, why.outcome.wait.length - 1);
+}
+
+/* ---- under the reading of a doubt ---- */
+
+static const char *harm_to_unlisted(const struct doubt *d, enum shard_harm harm)
+{
+	if (d->reading == READING_MORE)
+		return d->verbs ? "the real cluster can do worse than the simulation" : "it would stop";
+	if (d->reading == READING_BUDGET)
+		return "the drain would never end";
+	if (d->reading == READING_LEADER)
+		return "its failover would take too long, or lose writes";
+	return harm == HARM_HEADROOM ? "their quorum would have too little headroom" :
+	                               "they could lose their quorum";
+}
+
+static void add_harm_to_service(struct strbuf *sb, const struct maintenance_question *q,
+                                uint32_t service, enum shard_harm harm)
+{
+	static const enum condition conditions[SHARD_HARMS] = {
+		[HARM_PARTIAL] = CONDITION_SOME_REQUESTS_FAIL, [HARM_PAUSE] = CONDITION_PAUSE,
+		[HARM_READS] = CONDITION_NO_READS, [HARM_WRITES] = CONDITION_DOWN,
+		[HARM_RECENT_WRITES] = CONDITION_MAY_LOSE_WRITES, [HARM_DATA] = CONDITION_DATA_OFFLINE,
+	};
+	const struct model *m = engine_model(state_engine(q->start));
+
+	if (harm == HARM_HEADROOM)
+		sb_add_phrase(sb, m, "{service %u} would not survive {count %u|more failure|more failures}",
+		              service, q->headroom);
+	else if (harm == HARM_REPAIR)
+		sb_add_phrase(sb, m, "{service %u} is failing already, and would lose another replica",
+		              service);
+	else if (harm == HARM_UNUSABLE)
+		sb_add_phrase(sb, m, "{service %u} can't work as configured", service);
+	else
+		sb_add_services_with(sb, m, (struct service_count){.n = 1, .first = service},
+		                     conditions[harm], MOOD_WOULD);
+}
+
+void sb_add_doubted_harm(struct strbuf *sb, const struct maintenance_question *q,
+                         const struct doubt *d, const struct doubted_harm *h)
+{
+	const struct model *m = engine_model(state_engine(q->start));
+
+	if (h->overloaded != NO_DOMAIN) {
+		sb_add_phrase(sb, m, "{place %u} would be overloaded", h->overloaded);
+		return;
+	}
+	if (h->shard == NO_SHARD) {
+		sb_add(sb, harm_to_unlisted(d, h->harm));
+		return;
+	}
+	add_harm_to_service(sb, q, owner_of_service(m, model_service_of(m, h->shard)), h->harm);
+}
+
+/* ---- handovers ---- */
+
+void answer_add_handover(struct answer_form *a, const struct leader_handover *h)
+{
+	if (h->shards > 1)
+		answer_line(a, LABEL_FIRST, "hand over %u shards of {service %u}", h->shards, h->service);
+	else
+		answer_line(a, LABEL_FIRST, "hand over {shard %u}", h->first);
+	answer_command(a, "{text %s}", handover_command_of(a->model, h->first));
+}

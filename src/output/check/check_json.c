@@ -1,0 +1,48 @@
+/* check_json - faultline's own JSON format, with a finding for each shard and the tolerances */
+#include "output/check/check_report_p.h"
+#include "output/check/diagnostics.h"
+#include "output/export_status.h"
+
+static void json_begin(struct report *r)
+{
+	json_add(&r->state->json, "{faultline: 1, files: [");
+}
+
+static void json_file(struct report *r, const struct checked_file *file)
+{
+	struct json *j = &r->state->json;
+
+	json_add(j, "{file: %s, after: ?%s", file->source->name, file->after);
+	if (file->now)
+		export_status_json(j, file->now);
+	diagnostics_json(j, "diagnostics", file->source, file->diags);
+	if (file->suppressed && file->suppressed->len)
+		suppressed_json(j, "suppressed", file->source, file->suppressed);
+	tolerances_json(j, "services", file->model, file->analysis);
+	if (file->workloads)
+		workloads_json(j, file->workloads);
+	if (file->room)
+		room_json(j, file->room);
+	json_close(j);
+}
+
+/* Writes a file without findings and the reason why it was not checked. */
+static void json_unchecked(struct report *r, const struct unchecked_file *u)
+{
+	json_add(&r->state->json, "{file: %s, unread: ?%s, skipped: ?%s, diagnostics: [], "
+	         "services: []}", u->name, u->why, u->why ? NULL : WHY_SKIPPED);
+}
+
+static void json_finish(struct report *r)
+{
+	json_add(&r->state->json, "], summary: {errors: %zu, warnings: %zu, notes: %zu, "
+	         "suppressed: ?%zu", r->errors, r->warnings, r->notes, r->suppressed);
+}
+
+const struct findings_format json_findings = {
+	.each_shard = true,
+	.begin = json_begin,
+	.file = json_file,
+	.unchecked = json_unchecked,
+	.end = json_finish,
+};

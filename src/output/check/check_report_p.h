@@ -1,0 +1,304 @@
+/*
+ * check - shared by the formats of findings: positions, paths, fingerprints, fixes, and XML text.
+ */
+#ifndef OUTPUT_CHECK_CHECK_REPORT_P_H
+#define OUTPUT_CHECK_CHECK_REPORT_P_H
+
+#include "base/mem.h"
+#include "base/sha256.h"
+#include "base/strbuf.h"
+#include "base/table.h"
+#include "kubernetes/manifests.h"
+#include "output/check/check_report.h"
+#include "output/check/workloads_report.h"
+#include "output/json.h"
+
+/* ---- paths.c ---- */
+
+/* Paths of files in a report, because finding one takes several system calls. */
+struct path_list {
+	struct arena arena;
+	struct table index; /* of `all`, by hash of the file name */
+	VEC(const char *) all;
+	unsigned charts; /* whose directories are among them */
+};
+
+/*
+ * Returns the path of a file as `paths` of the format sets it. It is not escaped, and valid until
+ * the end of the report.
+ *
+ * PATHS_IN_REPOSITORY: relative to the checkout of CI (GITHUB_WORKSPACE, CI_PROJECT_DIR), or else
+ *   to the directory with ".git", or else to the working directory. Other files keep their names.
+ * PATHS_FROM_HERE: relative to the working directory. Other files keep their names.
+ * PATHS_AS_NAMED: the name itself. GitHub resolves it against GITHUB_WORKSPACE, so the path is
+ *   absolute if the working directory is another one.
+ */
+const char *path_in_report(struct report *r, const char *name);
+/* Adds a path as a URI. Relative paths stay relative. */
+void sb_add_uri(struct strbuf *sb, const char *path);
+
+/* ---- chart_paths.c ---- */
+
+struct annotated_place {
+	const char *path;
+	struct src_pos pos;
+};
+
+/* Returns the complete position of a finding, or for piped output of Helm its template. */
+struct annotated_place place_to_annotate(struct report *r, const struct checked_file *file,
+                                         const struct diag *d);
+
+/* ---- manual_link.c ---- */
+
+#define MANUAL_URL_VARIABLE "FAULTLINE_MANUAL_URL"
+
+/*
+ * Adds the URI of the page of codes: below the URL in MANUAL_URL_VARIABLE, or else in the copy of
+ * the manual that came with the program. Adds nothing without either. Returns false if the variable
+ * has an invalid URL.
+ */
+bool sb_add_page_of_codes(struct strbuf *sb);
+
+/* ---- xml.c ---- */
+
+/* Adds ` name="text"` on a single line. */
+void sb_add_attribute(struct strbuf *sb, const char *name, const char *text);
+
+/* Adds escaped text. Characters that XML 1.0 doesn't allow are written as visible escapes. */
+void sb_add_xml(struct strbuf *sb, const char *text);
+
+/* ---- data that a report keeps until its end ---- */
+
+#define WHY_SKIPPED "it has no 'faultline' key"
+
+/* Results that are written at the end: the most severe ones, if there are too many. */
+struct pending_results {
+	struct strbuf text;
+	VEC(struct pending_result { size_t end; enum severity severity; }) all;
+	/* number of results by severity, with those that were not kept */
+	size_t of[SEVERITY_ERROR + 1];
+};
+
+/* Findings of several manifests that the text prints as one entry. */
+struct shared_cause {
+	const char *code, *cause;
+	enum severity severity;
+	const char *entry, *headline; /* of the first one */
+	const char *topic;            /* or NULL */
+	bool has_other_fixes;
+	uint32_t line;
+	const char *units; /* for resources that aren't checked: what they are; or NULL */
+	VEC(const char *) names;
+};
+
+/* Findings that the text has no room for. */
+struct folded_code {
+	const char *code;
+	enum severity severity;
+	struct strbuf headlines;
+	size_t shown, n;
+};
+
+struct report_state {
+	struct json json;
+	/* by severity; formats without an order use only the first */
+	struct strbuf lines[SEVERITY_ERROR + 1];
+	struct pending_results results;
+	struct path_list paths;
+	struct table repeats;
+	struct table reported; /* hashes of reported findings with their positions */
+	/* for text */
+	bool has_text;               /* something is printed already */
+	size_t without_requirements; /* files */
+	size_t requirements[REQUIREMENT_STATUSES], workloads;
+	bool lacks_shards;           /* a file may not show all that its requirements are about */
+	size_t printed[SEVERITY_ERROR + 1]; /* findings, with those beyond the cap */
+	size_t other_errors;         /* those of them that aren't about a requirement */
+	size_t entries[SEVERITY_ERROR + 1]; /* that were printed in full */
+	VEC(struct folded_code) folded;
+	VEC(struct shared_cause) causes;
+	size_t unchecked;            /* notes among these that only name a resource */
+	bool hides_places;           /* of all findings of a cause but the first */
+	VEC(const char *) printed_codes;
+	struct answer_form closing;  /* the table and the lines above the last one */
+	bool hides_fixes;            /* of findings that are shown as assumptions */
+	size_t assumptions;          /* with those that `closing` has no room for */
+	struct strbuf suggest_command; /* that text recommends at the end */
+	struct report_counts { size_t tests, failures, errors, skipped; } counts;
+};
+
+/* ---- check_text.c ---- */
+
+/* Prints an empty line between two parts of the text. */
+static inline void begin_part(struct report *r)
+{
+	if (r->state->has_text)
+		fputc('\n', r->set.out);
+	r->state->has_text = true;
+}
+
+/* ---- diagnostics.c ---- */
+
+void sb_add_entry(struct strbuf *sb, const struct source *source, const struct diag *d,
+                  struct text_look look);
+/* Continues the entry of a finding in this line. */
+void print_entry_note(FILE *out, uint32_t line, const char *label, const char *text,
+                      struct text_look look);
+
+/* ---- shared_causes.c ---- */
+
+/* Takes the findings out of `printed` that may share their entry with those of other files. */
+void hold_shared_causes(struct report *r, const struct checked_file *file,
+                        struct diag_list *printed);
+void print_shared_causes(struct report *r);
+
+/* ---- folded_findings.c ---- */
+
+/* Less severe entries never take the room of this one. */
+bool has_room_for_entry(const struct report *r, enum severity severity);
+const char *lay_out_headline(struct report *r, const struct checked_file *file,
+                             const struct diag *d);
+/* Adds `n` findings, of which the first has this headline. */
+void fold_findings(struct report *r, const char *code, enum severity severity, const char *headline,
+                   size_t n);
+/* Takes all findings out of `printed` if there is no room for them. */
+void fold_file(struct report *r, const struct checked_file *file, struct diag_list *printed);
+void print_folded_findings(struct report *r);
+
+/* ---- check_shared.c ---- */
+
+/* Adds a code to `codes` of the report, if it isn't there yet. */
+void add_code(struct report *r, const char *code);
+/* Fills in a position, so that line, column and width are at least 1. */
+struct src_pos complete_position(struct src_pos pos);
+/*
+ * Return the file of a position and its path in the report, not escaped. File 0 of an imported
+ * cluster is generated, so the first export takes its place.
+ */
+static inline const struct source *file_at_position(const struct checked_file *file,
+                                                    struct src_pos pos)
+{
+	return source_file(file->source, file->imported && !pos.file ? 1 : pos.file);
+}
+static inline const char *path_at_position(struct report *r, const struct checked_file *file,
+                                           struct src_pos pos)
+{
+	return path_in_report(r, file_at_position(file, pos)->name);
+}
+/* Adds the message and lines with the shards, details and help. The text is safe to print. */
+void sb_add_whole_message(struct strbuf *sb, const struct diag *d);
+/*
+ * Adds a text as a SARIF message (SARIF 2.1.0, 3.11.5 and 3.11.6). Braces are doubled. Brackets get
+ * a backslash only in a text that could be read as a link, because viewers may show it elsewhere.
+ */
+void sb_add_sarif_message(struct strbuf *sb, const char *text);
+/* "2 errors, 1 note in 3 files (1 suppressed)". */
+void sb_add_summary(struct strbuf *sb, const struct report *r);
+/* Returns how often the report has had this text, including this time. */
+unsigned count_repeats(struct report *r, const char *text);
+/*
+ * Computes a hash that identifies a finding in later runs. It contains no line number, so the
+ * finding may move in its file. Equal findings in a report are numbered to get different hashes.
+ */
+void compute_fingerprint(struct report *r, const char *path, const struct diag *d,
+                         char out[SHA256_HEX]);
+
+/* ---- same_cause.c ---- */
+
+/* Findings with one root cause, which the first one names. One with several is in each entry. */
+struct finding_entry {
+	VEC(const struct diag *) findings;
+};
+typedef VEC(struct finding_entry) finding_entries;
+
+/*
+ * Puts the worst entries first. Without `folds`, each finding about a failure has its own. Compares
+ * all pairs, so the list must have a cap.
+ */
+void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_entries *ret);
+void finding_entries_release(finding_entries *all);
+bool entry_has_finding(const struct finding_entry *entry, const struct diag *d);
+/* Returns whether it says that failed domains stop or pause a service, or lose its data. */
+bool is_about_failure(const struct diag *d);
+bool has_tried_advice(const struct diag *d);
+bool can_only_be_accepted(const struct diag *d);
+/* Compares their best advice. */
+bool have_same_fix(const struct diag *a, const struct diag *b);
+
+/* ---- diagnostics.c ---- */
+
+/* Prints an entry for each root cause. Returns whether `is_verbose` would show more findings. */
+bool diagnostics_text_by_cause(FILE *out, const struct source *source,
+                               const struct diag_list *diags, struct text_look look,
+                               bool is_verbose);
+
+/* ---- printed_findings.c ---- */
+
+/*
+ * Sets `ret` to a shallow copy of the findings that the text prints as such. The caller frees
+ * ret->all. It has no assumptions, and nothing that an error implies, unless these fail the run.
+ */
+void select_printed_findings(const struct report *r, const struct checked_file *file,
+                             struct diag_list *ret);
+/* Returns whether an error says that the same service misses the same requirement anyway. */
+bool is_implied_by_error(const struct diag_list *all, const struct diag *d);
+/* Returns whether the text shows a finding on an `assumes` line instead. */
+bool is_shown_as_assumption(const struct report *r, const struct checked_file *file,
+                            const struct diag *d);
+
+/* ---- requirement_table.c ---- */
+
+/* The names of the services about which the text says what is unknown. */
+typedef VEC(const char *) doubted_services;
+
+/* Adds it to the closing. Many services fold. */
+void add_requirement_table(struct report *r, const struct checked_file *file,
+                           doubted_services *ret);
+
+/* ---- last_line.c ---- */
+
+/* Returns whether a run passes without reservations. */
+bool has_passed(const struct report *r);
+/* Prints "failed: 2 of 4 requirements are missed (1 warning)". */
+void print_last_line(const struct report *r);
+
+/* ---- no_requirements.c ---- */
+
+/* Returns whether a file was loaded, has services, and requires nothing of them. */
+bool lacks_requirements(const struct checked_file *file);
+/* Prints that, with the single points of failure, and optionally how to add a requirement. */
+void no_requirements_text(FILE *out, const struct checked_file *file, bool with_help);
+
+/* ---- tolerances.c ---- */
+
+/* Prints a line for each service. Of many services, those with the same values share one. */
+void tolerances_text(FILE *out, const char *file, const struct model *m, struct analysis *a);
+/* Writes the array `services` of the JSON of `check`. It is empty if `a` is NULL. */
+void tolerances_json(struct json *j, const char *key, const struct model *m, struct analysis *a);
+
+/* ---- workloads_report.c ---- */
+
+/* Prints a table under a heading with the name of the file. */
+void workloads_text(FILE *out, const char *file, const struct reported_workloads *w, bool is_whole,
+                    struct text_look look);
+/* Writes the array `workloads` of the JSON of `check`. */
+void workloads_json(struct json *j, const struct reported_workloads *w);
+
+/* ---- room_report.c ---- */
+
+/* Prints the worst failure of each level, and whether all pods have room after it. */
+void room_text(FILE *out, const char *file, const struct room_report *room, struct text_look look);
+/* Writes the array `room` with all failures. */
+void room_json(struct json *j, const struct room_report *room);
+
+struct fixes {
+	const struct checked_file *file;
+	size_t bytes; /* that were loaded to write them */
+};
+
+/* ---- sarif_fixes.c ---- */
+
+/* Adds the member `fixes` to a SARIF result if there is a fix for its finding. `f` may be NULL. */
+void fixes_add(struct json *j, struct report *r, struct fixes *f, const struct diag *d);
+
+#endif

@@ -1,0 +1,336 @@
+/* check_text - the findings of `faultline check` as text */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/prose.h"
+#include "output/check/check_report_p.h"
+#include "output/export_status.h"
+#include "output/log/log_report.h"
+#include "output/words/phrases.h"
+#include "output/words/unknown_lines.h"
+#include "output/words/unknown_words.h"
+
+#define CODES_NAMED 4
+#define SKIPPED_NAMED 3
+#define SERVICES_NAMED 4
+#define UNKNOWNS_SHOWN 3u
+#define MOST_ASSUMPTIONS 8u
+#define FEWEST_ASSUMPTIONS 2u
+#define ROWS_AND_ASSUMPTIONS 16u /* that leave room for the verdict on 24 lines */
+
+/* ---- the lines above the last one ---- */
+
+/*
+ * Sets the command for moves if they can resolve a finding. Several files, exports and standard
+ * input get the word FILE.
+ */
+static void set_suggest_command(struct report *r, const struct checked_file *file)
+{
+	struct strbuf *command = &r->state->suggest_command;
+	bool movable = false, named = !command->len && !file->imported && *file->source->name != '<';
+	CLEANUP(sb_release) struct strbuf after = {0};
+
+	VEC_EACH(d, &file->diags->all)
+		movable |= d->is_about_placement;
+	if (!movable)
+		return;
+	sb_add(&after, file->after ? file->after : "");
+	/* suggest would start from that state */
+	if (named && !file->now && scenario_named(file->model, AS_FOUND) &&
+	    strncmp(sb_text(&after), AS_FOUND, strlen(AS_FOUND)) != 0) {
+		sb_clear(&after);
+		sb_addf(&after, file->after ? "heal then %s" : "heal", file->after);
+	}
+	sb_clear(command);
+	sb_add_command(command, "faultline suggest", named ? file->source->name : "FILE", "");
+	if (after.len)
+		sb_add_command(command, " --after", sb_text(&after), "");
+}
+
+static size_t room_for_assumptions(const struct report *r)
+{
+	const size_t rows = MIN(r->state->closing.rows.len, ROWS_AND_ASSUMPTIONS - FEWEST_ASSUMPTIONS);
+
+	return MIN(ROWS_AND_ASSUMPTIONS - rows, MOST_ASSUMPTIONS);
+}
+
+static void add_assumption(struct report *r, const struct checked_file *file, const char *text)
+{
+	struct answer_form *a = &r->state->closing;
+
+	if (r->state->assumptions++ >= room_for_assumptions(r))
+		return;
+	answer_line(a, LABEL_ASSUMES, "{text %s}", text);
+	if (!file->is_alone)
+		answer_subject(a, "{file %s}", file_at_position(file, (struct src_pos){0})->name);
+}
+
+/* Says what services count as whose system isn't known. */
+static void assume_systems(struct report *r, const struct checked_file *file)
+{
+	const struct model *m = file->model;
+	struct answer_form *a = &r->state->closing;
+	CLEANUP(vec_release) VEC(uint32_t) groups = {0}, with_standbys = {0};
+
+	for (uint32_t i = 0; i < count_own_services(m); i++) {
+		const struct service *sv = &m->services[i];
+		uint32_t voters = 0, standbys = 0;
+
+		if (!sv->without_system || !sv->nshards)
+			continue;
+		ARRAY_EACH(role, shard_roles(m, sv->first_shard), shard_size(m, sv->first_shard)) {
+			voters += *role == ROLE_VOTER;
+			standbys += *role == ROLE_STANDBY;
+		}
+		if (voters > 1 || !standbys)
+			vec_push(&groups, i);
+		else
+			vec_push(&with_standbys, i);
+	}
+	if (groups.len)
+		add_assumption(r, file, answer_text(a,
+			"for %s, the system is raft, which needs a majority, since 'system' is not set",
+			answer_list(a, groups.at, groups.len, SERVICES_NAMED, sb_add_name_of_service)));
+	if (with_standbys.len)
+		add_assumption(
+			r, file,
+			answer_text(a, "for %s, standbys take over automatically, since 'system' is not set",
+		                answer_list(a, with_standbys.at, with_standbys.len, SERVICES_NAMED,
+		                            sb_add_name_of_service)));
+}
+
+/* Files have a finding for each of these doubts, but exports only for some. */
+static void add_unknowns(struct answer_form *a, const struct checked_file *file)
+{
+	size_t n = 0;
+
+	VEC_EACH(d, &file->results->unseen) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (!(*d)->is_of_exports || n++ >= UNKNOWNS_SHOWN)
+			continue;
+		sb_add_doubt(&text, file->model, *d);
+		answer_line(a, LABEL_UNKNOWN, "%s", sb_text(&text));
+		sb_clear(&text);
+		if (doubt_command(&text, *d)) {
+			answer_line(a, LABEL_FIND_OUT, "%s", "");
+			answer_command(a, "%s", sb_text(&text));
+		} else if (sb_add_doubt_fix(&text, file->model, *d)) {
+			answer_line(a, LABEL_FIND_OUT, "%s", sb_text(&text));
+		}
+	}
+	if (n > UNKNOWNS_SHOWN)
+		answer_line(a, LABEL_UNKNOWN, "and %zu more, which 'faultline import' lists",
+		            n - UNKNOWNS_SHOWN);
+}
+
+/* Returns whether a finding that is printed implies an assumption, or has the same fix. */
+static bool is_said_already(const struct diag_list *printed, const struct diag *d)
+{
+	if (is_implied_by_error(printed, d))
+		return true;
+	VEC_EACH(other, &printed->all)
+		if (other->hint && d->hint && other->service && !strcmp(other->service, d->service) &&
+		    !strcmp(other->hint, d->hint))
+			return true;
+	return false;
+}
+
+/* What the text doubts of a service's setup or coordinators, it doesn't also assume. */
+static bool is_doubted_instead(const doubted_services *doubted, const struct diag *d)
+{
+	if (strcmp(d->code, "FL420") != 0 && strcmp(d->code, "FL429") != 0)
+		return false;
+	VEC_EACH(name, doubted)
+		if (!strcmp(*name, d->service))
+			return true;
+	return false;
+}
+
+static void add_to_closing(struct report *r, const struct checked_file *file,
+                           const struct diag_list *printed)
+{
+	CLEANUP(vec_release) doubted_services doubted = {0};
+
+	VEC_EACH(d, &printed->all)
+		if (d->service && !strcmp(d->code, "FL430"))
+			vec_push(&doubted, d->service);
+	r->state->closing.model = file->model;
+	if (file->is_alone && file->results && file->model->nservices)
+		add_requirement_table(r, file, &doubted);
+	VEC_EACH(d, &file->diags->all)
+		if (is_shown_as_assumption(r, file, d) && !is_said_already(printed, d) &&
+		    !is_doubted_instead(&doubted, d)) {
+			add_assumption(r, file, d->assumption);
+			r->state->hides_fixes = true;
+		}
+	if (file->is_alone && file->results)
+		answer_add_client_duties(&r->state->closing, NULL);
+	if (file->results)
+		add_unknowns(&r->state->closing, file);
+	if (file->analysis && file->show_tables)
+		assume_systems(r, file);
+	r->state->closing.model = NULL; /* it doesn't outlive the file */
+}
+
+/* ---- a file ---- */
+
+static void remember_code(struct report_state *state, const char *code)
+{
+	const struct rule *rule = rule_by_code(code);
+
+	VEC_EACH(known, &state->printed_codes)
+		if (!strcmp(*known, code))
+			return;
+	if (rule)
+		vec_push(&state->printed_codes, rule->code);
+}
+
+static void count_file(struct report *r, const struct checked_file *file,
+                       const struct diag_list *printed)
+{
+	struct report_state *state = r->state;
+
+	state->printed[SEVERITY_ERROR] += printed->errors;
+	state->printed[SEVERITY_WARNING] += printed->warnings;
+	state->printed[SEVERITY_NOTE] += printed->notes;
+	VEC_EACH(d, &printed->all) {
+		state->other_errors += d->severity == SEVERITY_ERROR && !d->requirement;
+		if (!d->advice_lines) /* which says more than the manual */
+			remember_code(state, d->code);
+	}
+	state->workloads += file->workloads ? file->workloads->n : 0;
+	state->without_requirements += lacks_requirements(file);
+	if (!file->results)
+		return;
+	state->lacks_shards |= file->results->unseen.len > 0;
+	VEC_EACH(result, &file->results->all)
+		state->requirements[result->status] += requirement_counts(result);
+}
+
+static void print_start(struct report *r, const struct checked_file *file, bool is_brief)
+{
+	if (file->now && !is_brief && file->model->nservices) {
+		begin_part(r);
+		export_status_text(r->set.out, file->now);
+	} else if (file->after && file->model) {
+		begin_part(r);
+		print_phrase(r->set.out, NULL, "{file %s}: checked after '{text %s}'\n", file->source->name,
+		             file->after);
+	}
+}
+
+static void print_tables(struct report *r, const struct checked_file *file)
+{
+	if (file->workloads)
+		print_shared_causes(r);
+	if (file->workloads && (file->workloads->n || !file->diags->errors)) {
+		begin_part(r);
+		workloads_text(r->set.out, file->source->name, file->workloads, r->set.verbose,
+		               r->set.look);
+	}
+	if (file->analysis && file->show_tolerance && file->model->nservices) {
+		begin_part(r);
+		tolerances_text(r->set.out, file->source->name, file->model, file->analysis);
+	}
+	if (file->room) {
+		begin_part(r);
+		room_text(r->set.out, file->source->name, file->room, r->set.look);
+	}
+}
+
+static void text_file(struct report *r, const struct checked_file *file)
+{
+	const bool is_brief = r->set.quiet || r->set.is_hook;
+	struct diag_list printed;
+
+	select_printed_findings(r, file, &printed);
+	count_file(r, file, &printed);
+	hold_shared_causes(r, file, &printed);
+	fold_file(r, file, &printed);
+	print_start(r, file, is_brief);
+	if (printed.all.len || printed.dropped) {
+		begin_part(r);
+		r->state->hides_places |= diagnostics_text_by_cause(r->set.out, file->source, &printed,
+		                                                    r->set.look, r->set.verbose);
+	}
+	if (!is_brief && lacks_requirements(file)) {
+		begin_part(r);
+		no_requirements_text(r->set.out, file, r->state->without_requirements == 1);
+	}
+	if (file->show_tables)
+		print_tables(r, file);
+	if (!is_brief)
+		add_to_closing(r, file, &printed);
+	set_suggest_command(r, file);
+	vec_free(&printed.all);
+}
+
+/* ---- the end ---- */
+
+static int compare_codes(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static void add_skipped(struct report *r)
+{
+	CLEANUP(sb_release) struct strbuf names = {0};
+	const char *skipped[SKIPPED_NAMED] = {NULL};
+	size_t shown = 0;
+
+	for (; shown < r->skipped.len && shown < SKIPPED_NAMED; shown++)
+		skipped[shown] = r->skipped.at[shown].name;
+	sb_add_names(&names, skipped, shown, r->skipped.len);
+	if (shown)
+		answer_line(&r->state->closing, LABEL_NOT_CHECKED, "%s (no 'faultline' key)", sb_text(&names));
+}
+
+static void add_command(struct answer_form *a, const struct strbuf *command)
+{
+	if (!command->len)
+		return;
+	answer_line(a, LABEL_MORE, "%s", "");
+	answer_command(a, "%s", sb_text(command));
+}
+
+static void add_next_commands(struct report_state *state)
+{
+	CLEANUP(sb_release) struct strbuf explain = {0};
+
+	vec_sort(&state->printed_codes, compare_codes);
+	for (size_t i = 0; i < state->printed_codes.len && i < CODES_NAMED; i++)
+		sb_addf(&explain, i ? " %s" : "faultline explain %s", state->printed_codes.at[i]);
+	add_command(&state->closing, &explain);
+	add_command(&state->closing, &state->suggest_command);
+	if (state->hides_places && state->hides_fixes)
+		answer_line(&state->closing, LABEL_MORE, "--verbose shows each finding and assumption");
+	else if (state->hides_places)
+		answer_line(&state->closing, LABEL_MORE, "--verbose shows each finding in its file");
+	else if (state->hides_fixes)
+		answer_line(&state->closing, LABEL_MORE, "--verbose shows how to verify the assumptions");
+}
+
+static void text_end(struct report *r)
+{
+	struct answer_form *closing = &r->state->closing;
+
+	print_shared_causes(r);
+	if (r->set.quiet || (r->set.is_hook && has_passed(r)))
+		return;
+	if (r->state->assumptions > room_for_assumptions(r))
+		answer_line(closing, LABEL_ASSUMES, "and %zu more",
+		            r->state->assumptions - room_for_assumptions(r));
+	add_skipped(r);
+	add_next_commands(r->state);
+	if (closing->rows.len || closing->lines.len) {
+		begin_part(r);
+		answer_print(r->set.out, closing, r->set.look);
+	}
+	begin_part(r);
+	print_last_line(r);
+}
+
+const struct findings_format text_findings = {
+	.for_people = true, .file = text_file, .end = text_end,
+};

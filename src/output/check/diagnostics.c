@@ -1,0 +1,617 @@
+/*
+ * diagnostics - findings in the style of compiler messages, with the source line and a marker, and
+ * as JSON
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "analysis/fault.h"
+#include "base/prose.h"
+#include "base/text.h"
+#include "output/advice_json.h"
+#include "output/check/check_report_p.h"
+#include "output/check/diagnostics.h"
+#include "output/output_p.h"
+#include "output/words/phrases.h"
+
+#define TAB_STOP 4
+#define EXCERPT_BEFORE 48 /* code points shown before the marker if a line is shortened */
+#define EXCERPT_TOTAL 112 /* code points; longer lines are shortened */
+#define CUT_MARK "..."
+#define SERVICES_NAMED 8
+#define MOST_FULL_ENTRIES 2
+
+static const enum text_ink severity_ink[] = {
+	[SEVERITY_NOTE] = INK_NOTE, [SEVERITY_WARNING] = INK_WARNING, [SEVERITY_ERROR] = INK_ERROR,
+};
+
+struct printer {
+	struct strbuf text;
+	const struct source *source;
+	bool colour;
+	int width;  /* of the terminal; 0 if lines never wrap */
+	int gutter; /* width of the line numbers */
+	bool is_crowded; /* there are many entries, so those that name a service have no excerpt */
+	bool hides_findings;
+};
+
+/* ---- excerpts ---- */
+
+/* a printable source line, and the place of the marker below it */
+struct excerpt {
+	struct strbuf shown;
+	int before, marker_cells; /* cells before the marker, and its width */
+};
+
+struct window {
+	size_t from, to; /* code points from 0; `to` is one past the last */
+	bool cut_before, cut_after;
+};
+
+/* Returns the part of a line that is shown: all of a short one, else the text around `at`. */
+static struct window window_around(size_t at, size_t total)
+{
+	struct window w = {.from = 0, .to = total};
+
+	if (total <= EXCERPT_TOTAL)
+		return w;
+	if (at > EXCERPT_BEFORE)
+		w.from = at - EXCERPT_BEFORE;
+	if (total - w.from > EXCERPT_TOTAL)
+		w.to = w.from + EXCERPT_TOTAL;
+	w.cut_before = w.from > 0;
+	w.cut_after = w.to < total;
+	return w;
+}
+
+/* Appends a character in printable form. Returns the number of cells it takes at `column`. */
+static int add_shown(struct strbuf *sb, const char *text, size_t len, int32_t cp, int column)
+{
+	size_t start = sb->len;
+	int cells;
+
+	if (cp == '\t') {
+		cells = TAB_STOP - column % TAB_STOP;
+		sb_repeat(sb, " ", (size_t)cells);
+		return cells;
+	}
+	sb_add_clean(sb, text, len);
+	return cp_is_hostile(cp) ? (int)(sb->len - start) : cp_cells(cp);
+}
+
+#define MAX_UTF8_BYTES 4u
+
+/* Counts the code points of a line, but not much further than a window around `at` reaches. */
+static size_t count_for_window(const char *line, size_t len, size_t at)
+{
+	const size_t wanted = at + EXCERPT_TOTAL + 1;
+	const size_t ascii = ascii_length(line, len < wanted ? len : wanted);
+	const uint64_t most = (uint64_t)(wanted - ascii) * MAX_UTF8_BYTES;
+
+	return ascii + utf8_count(line + ascii, len - ascii < most ? len - ascii : (size_t)most);
+}
+
+/* Returns the printable part of a line, and the marker's place in cells. */
+static struct excerpt make_excerpt(const char *line, size_t len, struct src_pos pos)
+{
+	struct excerpt e = {0};
+	size_t first = pos.col ? pos.col - 1 : 0, last = first + (pos.width > 1 ? pos.width : 1);
+	struct window w = window_around(first, count_for_window(line, len, first));
+	int column = 0;
+	size_t at = 0;
+
+	if (w.cut_before) {
+		sb_add(&e.shown, CUT_MARK);
+		column = (int)strlen(CUT_MARK);
+	}
+	e.before = column;
+	for (size_t i = 0, points; i < len && at < w.to; at += points) {
+		/* skips ASCII before the window, except for the last character, which can begin an emoji */
+		const size_t hidden = at < w.from ? w.from - at : 0;
+		const size_t ascii = ascii_length(line + i, hidden < len - i ? hidden : len - i);
+		if (ascii > 1) {
+			points = ascii - 1;
+			i += points;
+			continue;
+		}
+		int32_t cp;
+		size_t bytes = utf8_next(line + i, len - i, &cp), emoji = emoji_length(line + i, len - i);
+
+		bytes = emoji ? emoji : bytes;
+		points = utf8_count(line + i, bytes);
+		if (at >= w.from) {
+			int cells = add_shown(&e.shown, line + i, bytes, cp, column);
+
+			if (at < first)
+				e.before += cells;
+			else if (at < last)
+				e.marker_cells += cells;
+			column += cells;
+		}
+		i += bytes;
+	}
+	if (w.cut_after)
+		sb_add(&e.shown, CUT_MARK);
+	if (e.marker_cells < 1)
+		e.marker_cells = 1;
+	return e;
+}
+
+static void add_gutter(struct printer *p, const char *mark)
+{
+	sb_addf(&p->text, "%s%*s %s%s", ink_code(p->colour, INK_FAINT), p->gutter, "", mark,
+	        ink_code(p->colour, INK_PLAIN));
+}
+
+/* Prints a source line with a marker below it: "^~~~", or "----" for the second position. */
+static void add_excerpt(struct printer *p, struct src_pos pos, bool second, enum text_ink colour,
+                        const char *label)
+{
+	size_t len;
+	const char *line = source_line(source_file(p->source, pos.file), pos.line, &len);
+	struct excerpt e = make_excerpt(line, len, pos);
+
+	add_gutter(p, "|\n");
+	sb_addf(&p->text, "%s%*u |%s %s\n", ink_code(p->colour, INK_FAINT), p->gutter, pos.line,
+	        ink_code(p->colour, INK_PLAIN), sb_text(&e.shown));
+	add_gutter(p, "|");
+	sb_addf(&p->text, " %*s%s%s", e.before, "", ink_code(p->colour, colour), second ? "-" : "^");
+	sb_repeat(&p->text, second ? "-" : "~", (size_t)e.marker_cells - 1);
+	if (label)
+		sb_add_phrase(&p->text, NULL, " {text %s}", label);
+	sb_addf(&p->text, "%s\n", ink_code(p->colour, INK_PLAIN));
+	sb_release(&e.shown);
+}
+
+/* ---- one diagnostic ---- */
+
+/* Most texts are clean already. Cleaning them again changes nothing, and none is forgotten. */
+
+static void add_head(struct printer *p, const struct diag *d)
+{
+	const char *strong = ink_code(p->colour, INK_STRONG), *plain = ink_code(p->colour, INK_PLAIN);
+
+	sb_add_phrase(&p->text, NULL, "%s{file %s}", strong, source_file(p->source, d->pos.file)->name);
+	if (d->pos.line)
+		sb_addf(&p->text, ":%u:%u", d->pos.line, d->pos.col);
+	sb_add_phrase(&p->text, NULL, ": %s%s[%s]%s %s{text %s}%s\n",
+	              ink_code(p->colour, severity_ink[d->severity]), severity_name(d->severity),
+	              d->code, plain, strong, d->message, plain);
+}
+
+/* The text of a line below the excerpt, which wraps below its own start. */
+struct note_text { struct strbuf *out; int indent; bool has_ended; };
+
+static void put_note_piece(void *context, enum tone tone, const char *text, size_t len)
+{
+	struct note_text *t = context;
+
+	(void)tone;
+	if (t->has_ended)
+		sb_repeat(t->out, " ", (size_t)t->indent);
+	t->has_ended = false;
+	sb_addn(t->out, text, len);
+}
+
+static void end_note_line(void *context)
+{
+	struct note_text *t = context;
+
+	sb_addc(t->out, '\n');
+	t->has_ended = true;
+}
+
+/* Prints "= fix: TEXT". A line that `continues` the last one has blanks instead of the label. */
+static void add_note_line(struct printer *p, const char *label, bool continues, const char *text)
+{
+	CLEANUP(answer_release) struct answer_form line = {.model = NULL};
+	struct note_text note = {&p->text, p->gutter + (int)strlen(" = : ") + (int)strlen(label),
+	                         continues};
+
+	if (!continues) {
+		add_gutter(p, "= ");
+		sb_addf(&p->text, "%s%s: %s", ink_code(p->colour, INK_STRONG), label,
+		        ink_code(p->colour, INK_PLAIN));
+	}
+	answer_headline(&line, NULL, TONE_PLAIN, "{text %s}", text);
+	answer_lay_out(&line, &(struct answer_output){
+		.put = put_note_piece, .end_line = end_note_line, .context = &note,
+		.width = p->width > note.indent ? p->width - note.indent : 0});
+}
+
+void sb_add_affected_shards(struct strbuf *sb, const struct diag *d)
+{
+	size_t shown = 0;
+
+	while (d->examples && d->examples[shown])
+		shown++;
+	if (d->count < 2 || !shown)
+		return;
+	sb_addf(sb, "%u %s: ", d->count, d->units ? d->units : "shards");
+	sb_add_names(sb, d->examples, shown, d->count);
+}
+
+static void add_excerpts(struct printer *p, const struct diag *d)
+{
+	if (!p->source->text || (p->is_crowded && (d->fault || d->requirement)))
+		return;
+	if (d->pos.line)
+		add_excerpt(p, d->pos, false, severity_ink[d->severity], d->label);
+	if (!d->also.line)
+		return;
+	if (d->also.file != d->pos.file) {
+		add_gutter(p, "--> ");
+		sb_add_phrase(&p->text, NULL, "{file %s}:%u:%u\n",
+		              source_file(p->source, d->also.file)->name, d->also.line, d->also.col);
+	}
+	add_excerpt(p, d->also, true, INK_FAINT, d->also_message);
+}
+
+/* ---- the lines below the excerpt ---- */
+
+/* A detail or a hint, and the services whose findings have it. */
+struct entry_note {
+	const char *text;
+	VEC(const char *) services;
+};
+
+struct entry_notes {
+	struct arena arena;
+	VEC(struct entry_note) all;
+};
+
+static void notes_release(struct entry_notes *notes)
+{
+	VEC_EACH(note, &notes->all)
+		vec_free(&note->services);
+	vec_free(&notes->all);
+	arena_release(&notes->arena);
+}
+
+static bool has_service(const struct entry_note *note, const char *service)
+{
+	VEC_EACH(name, &note->services)
+		if (!strcmp(*name, service))
+			return true;
+	return false;
+}
+
+/* Adds a text of a finding, unless its service has it already. */
+static void collect_note(struct entry_notes *notes, const struct diag *d, const char *text)
+{
+	const char *service = d->service ? d->service : "";
+	struct entry_note *same = NULL;
+
+	VEC_EACH(note, &notes->all) {
+		if (strcmp(note->text, text) != 0)
+			continue;
+		if (has_service(note, service))
+			return;
+		same = note;
+	}
+	if (!same) {
+		vec_push(&notes->all, (struct entry_note){.text = arena_strdup(&notes->arena, text)});
+		same = &notes->all.at[notes->all.len - 1];
+	}
+	vec_push(&same->services, service);
+}
+
+static void collect_shards(struct entry_notes *notes, const struct diag *d)
+{
+	CLEANUP(sb_release) struct strbuf names = {0};
+
+	sb_add_affected_shards(&names, d);
+	if (names.len)
+		collect_note(notes, d, sb_text(&names));
+}
+
+/* Prints notes. One that isn't about all `nservices` of the entry begins with its services. */
+static void add_notes(struct printer *p, const char *label, const struct entry_notes *notes,
+                      size_t nservices)
+{
+	VEC_EACH(note, &notes->all) {
+		CLEANUP(sb_release) struct strbuf line = {0};
+
+		if (note->services.len < nservices && *note->services.at[0]) {
+			sb_add_names(&line, note->services.at, SERVICES_NAMED, note->services.len);
+			sb_add(&line, ": ");
+		}
+		sb_add(&line, note->text);
+		add_note_line(p, label, note > notes->all.at && strcmp(label, "fix") != 0, sb_text(&line));
+	}
+}
+
+/* ---- entries ---- */
+
+/* The details of errors in a file list what could be written there, and aren't reasons. */
+static bool is_about_syntax(const struct diag *d)
+{
+	return strcmp(d->code, "FL090") < 0;
+}
+
+/* Prints the first line of each finding, the excerpt of the first one, and the notes of all. */
+static void add_entry(struct printer *p, const struct diag *const *findings, size_t n)
+{
+	CLEANUP(notes_release) struct entry_notes shards = {0}, details = {0}, hints = {0};
+	CLEANUP(notes_release) struct entry_notes alternatives = {0}, all = {0};
+	const struct diag *first = findings[0];
+
+	p->gutter = snprintf(NULL, 0, "%u",
+	                     first->pos.line > first->also.line ? first->pos.line : first->also.line);
+	ARRAY_EACH(d, findings, n) {
+		add_head(p, *d);
+		collect_shards(&shards, *d);
+		for (const char **detail = (*d)->details; detail && *detail; detail++)
+			collect_note(&details, *d, *detail);
+		if ((*d)->hint && !(*d)->advice_lines)
+			collect_note(&hints, *d, (*d)->hint);
+		if ((*d)->alternative && !(*d)->advice_lines)
+			collect_note(&alternatives, *d, (*d)->alternative);
+		collect_note(&all, *d, ""); /* one note with all services */
+	}
+	add_excerpts(p, first);
+	const size_t nservices = all.all.at[0].services.len;
+	add_notes(p, "for", &shards, nservices);
+	add_notes(p, is_about_syntax(first) ? "note" : "why", &details, nservices);
+	add_notes(p, "fix", &hints, nservices);
+	add_notes(p, "or", &alternatives, nservices);
+	for (const struct diag_line *line = first->advice_lines; line && line->label; line++)
+		add_note_line(p, line->label, false, line->text);
+}
+
+/* Prints the first of several findings with a stated cause, and a line for each of the others. */
+static void add_listed_entry(struct printer *p, const struct diag *const *findings, size_t n)
+{
+	add_entry(p, findings, 1);
+	ARRAY_EACH(d, findings + 1, n - 1) {
+		CLEANUP(sb_release) struct strbuf line = {0};
+
+		sb_add_phrase(&line, NULL, "'{text %s}' in line %u", (*d)->service ? (*d)->service : "",
+		              (*d)->pos.line);
+		if ((*d)->variant)
+			sb_addf(&line, ", with %s", (*d)->variant);
+		add_note_line(p, "also", false, sb_text(&line));
+	}
+}
+
+/* ---- the entry of a root cause ---- */
+
+/* Findings about other services only add their names, and "stays down" adds nothing to "stops". */
+static bool has_own_head(const struct diag *d, const struct diag *first)
+{
+	const struct fault *f = d->fault;
+	const bool stays_down = f->limit == LIMIT_RTO && f->time == DURATION_NONE;
+
+	return d == first || (f->service == first->fault->service && !stays_down);
+}
+
+static void add_services_taken_along(struct printer *p, const struct finding_entry *entry)
+{
+	static const struct {
+		enum ailment ailment;
+		const char *label;
+	} lines[] = {
+		{AILMENT_OUTAGE, "also stops"},
+		{AILMENT_PAUSE, "also pauses"},
+		{AILMENT_LOSS, "also loses data"},
+	};
+	const uint32_t own = (*entry->findings.at)->fault->service;
+
+	ARRAY_EACH(line, lines, COUNT_OF(lines)) {
+		CLEANUP(notes_release) struct entry_notes all = {0};
+
+		VEC_EACH(d, &entry->findings)
+			if ((*d)->fault->ailment == line->ailment && (*d)->fault->service != own)
+				collect_note(&all, *d, "");
+		VEC_EACH(note, &all.all)
+			add_note_line(p, line->label, false,
+			              TEXT(&all.arena, sb_add_names, note->services.at, SERVICES_NAMED,
+			                   note->services.len));
+	}
+}
+
+/* Advice names what it leaves unsolved, which may have an entry of its own. */
+static bool is_other_finding(const struct diag_list *all, const struct finding_entry *entry,
+                             const char *text)
+{
+	bool is_other = false;
+
+	VEC_EACH(d, &all->all) {
+		if (strcmp(d->message, text) != 0)
+			continue;
+		if (entry_has_finding(entry, d))
+			return false;
+		is_other = true;
+	}
+	return is_other;
+}
+
+static void add_advice(struct printer *p, const struct diag_list *all,
+                       const struct finding_entry *entry, const struct diag *d)
+{
+	if (d->hint && !d->advice_lines)
+		add_note_line(p, "fix", false, d->hint);
+	if (d->alternative && !d->advice_lines)
+		add_note_line(p, "or", false, d->alternative);
+	for (const struct diag_line *line = d->advice_lines; line && line->label; line++)
+		if (!p->is_crowded || !is_other_finding(all, entry, line->text))
+			add_note_line(p, line->label, false, line->text);
+}
+
+/* Adds the first advice that any finding has, and the other keys that accepting the risk takes. */
+static void add_advice_of_entry(struct printer *p, const struct diag_list *all,
+                                const struct finding_entry *entry)
+{
+	const struct diag *first = *entry->findings.at, *shown = NULL;
+
+	VEC_EACH(d, &entry->findings) {
+		const bool accepts_more = shown && can_only_be_accepted(*d) && has_own_head(*d, first) &&
+		                          !have_same_fix(shown, *d);
+
+		if (accepts_more || (!shown && has_tried_advice(*d))) {
+			add_advice(p, all, entry, *d);
+			shown = *d;
+		}
+	}
+	if (!shown)
+		add_advice(p, all, entry, first);
+}
+
+static void add_root_cause(struct printer *p, const struct diag_list *all,
+                           const struct finding_entry *entry)
+{
+	CLEANUP(notes_release) struct entry_notes shards = {0}, details = {0};
+	const struct diag *first = *entry->findings.at;
+
+	p->gutter = snprintf(NULL, 0, "%u", MAX(first->pos.line, first->also.line));
+	VEC_EACH(d, &entry->findings) {
+		if (!has_own_head(*d, first)) {
+			p->hides_findings = true;
+			continue;
+		}
+		add_head(p, *d);
+		collect_shards(&shards, *d);
+		for (const char **detail = (*d)->details; detail && *detail; detail++)
+			if (*d == first || !p->is_crowded)
+				collect_note(&details, *d, *detail);
+	}
+	add_excerpts(p, first);
+	add_notes(p, "for", &shards, 1);
+	add_notes(p, "why", &details, 1);
+	add_services_taken_along(p, entry);
+	add_advice_of_entry(p, all, entry);
+}
+
+/* ---- lists ---- */
+
+void sb_add_entry(struct strbuf *sb, const struct source *source, const struct diag *d,
+                  struct text_look look)
+{
+	struct printer p = {.source = source, .colour = look.colour, .width = look.width};
+
+	add_entry(&p, &d, 1);
+	sb_add(sb, sb_text(&p.text));
+	sb_release(&p.text);
+}
+
+void print_entry_note(FILE *out, uint32_t line, const char *label, const char *text,
+                      struct text_look look)
+{
+	struct printer p = {
+		.colour = look.colour, .width = look.width, .gutter = snprintf(NULL, 0, "%u", line),
+	};
+
+	add_note_line(&p, label, false, text);
+	sb_flush(&p.text, out, 0);
+	sb_release(&p.text);
+}
+
+static void end_entries(struct printer *p, FILE *out, const struct diag_list *diags)
+{
+	if (diags->dropped) {
+		sb_add_file_name(&p->text, p->source->name);
+		sb_addf(&p->text, ": %zu more not shown\n", diags->dropped);
+	}
+	sb_flush(&p->text, out, 0);
+	sb_release(&p->text);
+}
+
+void diagnostics_text(FILE *out, const struct source *source, const struct diag_list *diags,
+                      bool colour)
+{
+	struct printer p = {.source = source, .colour = colour};
+
+	for (size_t i = 0; i < diags->all.len; i++) {
+		const struct diag *d = &diags->all.at[i];
+
+		add_entry(&p, &d, 1);
+		sb_flush(&p.text, out, FLUSH_SIZE);
+	}
+	end_entries(&p, out, diags);
+}
+
+/* Among many errors, its first line is enough. */
+static bool is_lone_note(const struct finding_entry *entry)
+{
+	const struct diag *d = *entry->findings.at;
+
+	return entry->findings.len == 1 && d->severity == SEVERITY_NOTE && d->service && !d->cause;
+}
+
+bool diagnostics_text_by_cause(FILE *out, const struct source *source,
+                               const struct diag_list *diags, struct text_look look,
+                               bool is_verbose)
+{
+	struct printer p = {.source = source, .colour = look.colour, .width = look.width};
+	CLEANUP(finding_entries_release) finding_entries entries = {0};
+
+	finding_entries_arrange(diags, !is_verbose, &entries);
+	p.is_crowded = !is_verbose && entries.len > MOST_FULL_ENTRIES;
+	VEC_EACH(entry, &entries) {
+		const struct diag *first = *entry->findings.at;
+		const bool is_aside = p.is_crowded && diags->errors && is_lone_note(entry);
+
+		if (entry > entries.at && !(is_aside && is_lone_note(entry - 1)))
+			sb_addc(&p.text, '\n');
+		p.hides_findings |= is_aside;
+		if (is_aside)
+			add_head(&p, first);
+		else if (first->cause)
+			add_listed_entry(&p, entry->findings.at, entry->findings.len);
+		else if (is_about_failure(first))
+			add_root_cause(&p, diags, entry);
+		else
+			add_entry(&p, entry->findings.at, entry->findings.len);
+	}
+	end_entries(&p, out, diags);
+	return p.hides_findings;
+}
+
+/* ---- JSON ---- */
+
+/* Writes the position. The file is named only if it is an included one. */
+static void json_place(struct json *j, const struct source *source, struct src_pos pos)
+{
+	if (pos.file)
+		json_text(j, "file", source_file(source, pos.file)->name);
+	if (pos.line)
+		json_add(j, "line: %u, column: %u", pos.line, pos.col);
+}
+
+static void json_diagnostic(struct json *j, const struct source *source, const struct diag *d,
+                            const char *reason)
+{
+	json_add(j, "{code: %s, severity: %s", d->code, severity_name(d->severity));
+	json_place(j, source, d->pos);
+	json_add(j, "rule: ?%s, service: ?%s, group: ?%s", d->rule, d->service, d->shard);
+	json_texts(j, "domains", d->domains);
+	json_text(j, "message", d->message);
+	json_texts(j, "details", d->details);
+	json_add(j, "hint: ?%s, alternative: ?%s, reason: ?%s", d->hint, d->alternative, reason);
+	json_advice_set(j, d->advice);
+	if (d->also.line) {
+		json_open_object(j, "also");
+		json_place(j, source, d->also);
+		json_optional(j, "message", d->also_message);
+		json_close(j);
+	}
+	json_close(j);
+}
+
+void diagnostics_json(struct json *j, const char *key, const struct source *source,
+                      const struct diag_list *diags)
+{
+	json_open_array(j, key);
+	for (size_t i = 0; i < diags->all.len; i++)
+		json_diagnostic(j, source, &diags->all.at[i], NULL);
+	json_close(j);
+}
+
+void suppressed_json(struct json *j, const char *key, const struct source *source,
+                     const suppressed_list *suppressed)
+{
+	json_open_array(j, key);
+	for (size_t i = 0; i < suppressed->len; i++)
+		json_diagnostic(j, source, &suppressed->at[i].diag, suppressed->at[i].reason);
+	json_close(j);
+}

@@ -1,0 +1,215 @@
+/* same_cause - arranges findings for people: one entry for each root cause, the worst first */
+#include <string.h>
+
+#include "analysis/fault.h"
+#include "model/advice.h"
+#include "output/check/check_report_p.h"
+
+static bool is_same_text(const char *a, const char *b)
+{
+	return a && b ? !strcmp(a, b) : a == b;
+}
+
+/* Compares two lists that end with NULL, or are NULL. */
+static bool is_same_list(const char *const *a, const char *const *b)
+{
+	size_t i = 0;
+
+	if (!a || !b)
+		return a == b;
+	while (a[i] && is_same_text(a[i], b[i]))
+		i++;
+	return !a[i] && !b[i];
+}
+
+/* ---- findings that say the same ---- */
+
+/* Those about services need the same reasons and fix. Others must also have the same message. */
+static bool says_the_same(const struct diag *a, const struct diag *b)
+{
+	const bool same_code = !strcmp(a->code, b->code);
+	const bool same_advice = is_same_text(a->hint, b->hint) && is_same_list(a->details, b->details);
+
+	if (a->cause || b->cause)
+		return same_code && a->severity == b->severity && is_same_text(a->cause, b->cause);
+	if (a->severity != b->severity || a->also.line || b->also.line ||
+	    !is_same_list(a->domains, b->domains) ||
+	    !is_same_text(a->label, b->label) || !is_same_text(a->rule, b->rule))
+		return false;
+	if (!a->service || !b->service)
+		return same_code && same_advice && !strcmp(a->message, b->message);
+	return same_advice && (same_code || a->domains);
+}
+
+/* ---- findings with one root cause ---- */
+
+bool is_about_failure(const struct diag *d)
+{
+	return d->fault && d->domains && !d->cause && d->fault->ailment <= AILMENT_PAUSE;
+}
+
+bool has_tried_advice(const struct diag *d)
+{
+	return d->advice && d->advice->n;
+}
+
+bool can_only_be_accepted(const struct diag *d)
+{
+	return has_tried_advice(d) && d->advice->at->kind == ADVICE_ACCEPTS;
+}
+
+bool have_same_fix(const struct diag *a, const struct diag *b)
+{
+	if (!has_tried_advice(a) || !has_tried_advice(b))
+		return is_same_text(a->hint, b->hint) && is_same_list(a->domains, b->domains);
+	const struct advice *x = a->advice->at, *y = b->advice->at;
+
+	return x->kind == y->kind && x->nsteps == y->nsteps && x->lacking.level == y->lacking.level &&
+	       is_same_change(&x->change, &y->change);
+}
+
+static bool names_service(const struct fault *f, uint32_t service)
+{
+	ARRAY_EACH(cause, f->causes, f->ncauses)
+		if (cause->service == service)
+			return true;
+	return f->service == service;
+}
+
+/* Returns whether `known` tells what happens to a service that is a cause of `d`. */
+static bool explains(const struct diag *known, const struct diag *d, uint32_t cause)
+{
+	if (!is_about_failure(known) || known->severity != d->severity ||
+	    !names_service(known->fault, cause))
+		return false;
+	const bool is_same_harm = known->fault->ailment == d->fault->ailment;
+
+	if (is_same_harm && is_same_list(known->domains, d->domains) &&
+	    (d->fault->ncauses || d->fault->ailment == AILMENT_OUTAGE || can_only_be_accepted(d)))
+		return true;
+	if (!d->fault->ncauses && d->advice && !(has_tried_advice(d) && has_tried_advice(known)))
+		return is_same_list(known->domains, d->domains);
+	return (is_same_harm || !d->fault->ncauses) && have_same_fix(known, d);
+}
+
+static struct finding_entry *find_entry(finding_entries *all, const struct diag *d, uint32_t cause)
+{
+	VEC_EACH(entry, all)
+		VEC_EACH(known, &entry->findings)
+			if (explains(*known, d, cause))
+				return entry;
+	return NULL;
+}
+
+/* Adds a finding to the entry of each of its causes, but only if all of them have one. */
+static bool join_causes(finding_entries *all, const struct diag *d)
+{
+	const struct fault_cause own = {.service = d->fault->service};
+	const struct fault_cause *causes = d->fault->ncauses ? d->fault->causes : &own;
+	const size_t n = MAX(d->fault->ncauses, 1u);
+	CLEANUP(vec_release) VEC(struct finding_entry *) found = {0};
+
+	ARRAY_EACH(cause, causes, n) {
+		struct finding_entry *entry = find_entry(all, d, cause->service);
+
+		if (!entry)
+			return false;
+		vec_push(&found, entry);
+	}
+	VEC_EACH(entry, &found)
+		if (!entry_has_finding(*entry, d))
+			vec_push(&(*entry)->findings, d);
+	return true;
+}
+
+static bool join_same(finding_entries *all, const struct diag *d)
+{
+	VEC_EACH(entry, all)
+		if (!is_about_failure(*entry->findings.at) && says_the_same(*entry->findings.at, d)) {
+			vec_push(&entry->findings, d);
+			return true;
+		}
+	return false;
+}
+
+/* ---- the order ---- */
+
+enum harm_rank { HARM_STOPS, HARM_STAYS_DOWN, HARM_OTHER, HARM_PAUSES, HARM_LOSES_WRITES };
+
+static enum harm_rank rank_of_harm(const struct diag *d)
+{
+	if (!is_about_failure(d))
+		return HARM_OTHER;
+	if (d->fault->ailment == AILMENT_OUTAGE)
+		return d->fault->limit ? HARM_STAYS_DOWN : HARM_STOPS;
+	if (d->fault->ailment == AILMENT_PAUSE)
+		return HARM_PAUSES;
+	return d->fault->time == DURATION_NONE ? HARM_OTHER : HARM_LOSES_WRITES;
+}
+
+static int compare_harm(const struct diag *a, const struct diag *b)
+{
+	if (a->severity != b->severity)
+		return ORDER(b->severity, a->severity);
+	if (rank_of_harm(a) != rank_of_harm(b))
+		return ORDER(rank_of_harm(a), rank_of_harm(b));
+	return ORDER(a, b);
+}
+
+static bool is_passed_on(const struct diag *d)
+{
+	return is_about_failure(d) && d->fault->ncauses;
+}
+
+static int compare_causes_first(const void *x, const void *y)
+{
+	const struct diag *a = *(const struct diag *const *)x, *b = *(const struct diag *const *)y;
+
+	if (is_passed_on(a) != is_passed_on(b))
+		return is_passed_on(a) ? 1 : -1;
+	if (is_passed_on(a) && rank_of_harm(a) != rank_of_harm(b))
+		return ORDER(rank_of_harm(a), rank_of_harm(b));
+	if (is_passed_on(a) && a->fault->ncauses != b->fault->ncauses)
+		return ORDER(a->fault->ncauses, b->fault->ncauses);
+	return compare_harm(a, b);
+}
+
+static int compare_entries(const void *x, const void *y)
+{
+	const struct finding_entry *a = x, *b = y;
+
+	return compare_harm(*a->findings.at, *b->findings.at);
+}
+
+void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_entries *ret)
+{
+	CLEANUP(vec_release) VEC(const struct diag *) order = {0};
+
+	VEC_EACH(d, &diags->all)
+		vec_push(&order, d);
+	vec_sort(&order, compare_causes_first);
+	VEC_EACH(d, &order) {
+		struct finding_entry entry = {0};
+
+		if (is_about_failure(*d) ? folds && join_causes(ret, *d) : join_same(ret, *d))
+			continue;
+		vec_push(&entry.findings, *d);
+		vec_push(ret, entry);
+	}
+	vec_sort(ret, compare_entries);
+}
+
+bool entry_has_finding(const struct finding_entry *entry, const struct diag *d)
+{
+	VEC_EACH(known, &entry->findings)
+		if (*known == d)
+			return true;
+	return false;
+}
+
+void finding_entries_release(finding_entries *all)
+{
+	VEC_EACH(entry, all)
+		vec_free(&entry->findings);
+	vec_free(all);
+}

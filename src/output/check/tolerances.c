@@ -1,0 +1,197 @@
+/* tolerances - the failure tolerance of each service, as a table and JSON */
+#include <stdio.h>
+#include <string.h>
+
+#include "analysis/survive/survive.h"
+#include "base/prose.h"
+#include "base/text.h"
+#include "output/check/check_report_p.h"
+#include "output/check/tolerances.h"
+#include "output/output_p.h"
+#include "output/wide_table_p.h"
+#include "output/words/phrases.h"
+
+#define OWN_LINES 20u /* with more services, those with the same values share a line */
+#define NAMES_OF_LINE 3u
+
+/* ---- text ---- */
+
+/* Returns whether the service survives failures at this level only because they can't affect it. */
+static bool is_untested(const struct tolerance *t, enum target target, uint32_t level)
+{
+	return t->at[target][level] == TOLERANCE_UNBREAKABLE && !t->reached[level];
+}
+
+const char *tolerance_text(int32_t tolerance, char out[16])
+{
+	if (tolerance == TOLERANCE_UNBREAKABLE)
+		return "all";
+	if (tolerance == TOLERANCE_NOT_EVEN_HEALTHY)
+		return "broken";
+	snprintf(out, 16, "%d", tolerance);
+	return out;
+}
+
+static const char *cell_text(const struct tolerance *t, enum target target, uint32_t level,
+                             char out[16])
+{
+	return is_untested(t, target, level) ? "-" : tolerance_text(t->at[target][level], out);
+}
+
+/* The services of a line, and their cells. */
+struct tolerance_line {
+	const char *cells;          /* for each level that is used, and each followed by '\n' */
+	const char *names[NAMES_OF_LINE];
+	uint32_t nservices;
+};
+
+struct tolerance_table {
+	struct arena arena;
+	VEC(struct tolerance_line) lines;
+	struct table by_cells;
+	bool has_split_cell, has_all, has_untested, has_broken, is_undecided;
+};
+
+/*
+ * Adds "1", or "1/2/2" for writes, reads and data. A service without data has only the first two.
+ */
+static void add_cell(struct tolerance_table *table, const struct service *sv,
+                     const struct tolerance *t, uint32_t level, struct strbuf *sb)
+{
+	enum target end = sv->sem.min_fragments ? TARGETS : TARGET_DATA;
+	char digits[TARGETS][16];
+	const char *texts[TARGETS];
+	bool differ = false;
+
+	for (enum target target = 0; target < end; target++) {
+		texts[target] = cell_text(t, target, level, digits[target]);
+		differ |= strcmp(texts[target], texts[0]) != 0;
+		table->has_all |= !strcmp(texts[target], "all");
+		table->has_untested |= is_untested(t, target, level);
+		table->has_broken |= t->at[target][level] == TOLERANCE_NOT_EVEN_HEALTHY;
+	}
+	sb_add(sb, texts[0]);
+	for (enum target target = 1; target < (differ ? end : 1); target++)
+		sb_addf(sb, "/%s", texts[target]);
+	table->has_split_cell |= differ;
+}
+
+/* Returns the line with these cells. It is a new one, unless lines are shared. */
+static struct tolerance_line *line_for(struct tolerance_table *table, const char *cells,
+                                       bool shares_lines)
+{
+	uint64_t key = hash_bytes(cells, strlen(cells));
+
+	TABLE_EACH(i, &table->by_cells, key) {
+		struct tolerance_line *line = &table->lines.at[table_value(&table->by_cells, i)];
+
+		if (!strcmp(line->cells, cells))
+			return line;
+	}
+	if (shares_lines)
+		table_add(&table->by_cells, key, (uint32_t)table->lines.len);
+	vec_push(&table->lines, (struct tolerance_line){.cells = arena_strdup(&table->arena, cells)});
+	return &table->lines.at[table->lines.len - 1];
+}
+
+static void add_service(struct tolerance_table *table, const struct model *m, struct analysis *a,
+                        uint32_t service)
+{
+	const struct service *sv = &m->services[service];
+	CLEANUP(sb_release) struct strbuf cells = {0};
+	struct tolerance t;
+
+	analysis_tolerance_for_clients(a, service, &t);
+	table->is_undecided |= t.undecided;
+	for (uint32_t level = 1; level <= m->nlevels; level++) {
+		if (is_unused_level(m, level))
+			continue;
+		add_cell(table, sv, &t, level, &cells);
+		sb_add(&cells, t.undecided ? "+\n" : "\n");
+	}
+	struct tolerance_line *line = line_for(table, sb_text(&cells), m->nservices > OWN_LINES);
+	if (line->nservices < NAMES_OF_LINE)
+		line->names[line->nservices] = str_text(m->strings, sv->name);
+	line->nservices++;
+}
+
+static void print_lines(FILE *out, const struct model *m, const struct tolerance_table *table)
+{
+	CLEANUP(wide_table_release) struct wide_table t = {.out = out, .ncolumns = 1, .indent = 2};
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	for (uint32_t level = 1; level <= m->nlevels; level++)
+		t.ncolumns += !is_unused_level(m, level);
+	wide_table_add(&t, "Service", true);
+	for (uint8_t level = 1; level <= m->nlevels; level++)
+		if (!is_unused_level(m, level))
+			wide_table_add(&t, TEXT(&arena, sb_add_level, m, level), false);
+	VEC_EACH(line, &table->lines) {
+		const char *names = TEXT(&arena, sb_add_names, line->names, NAMES_OF_LINE, line->nservices);
+
+		wide_table_add(&t, TEXT(&arena, sb_add_clean, names, strlen(names)), true);
+		for (const char *cell = line->cells; *cell; cell = strchr(cell, '\n') + 1)
+			wide_table_add(&t, TEXT(&arena, sb_addn, cell, strcspn(cell, "\n")), false);
+	}
+	wide_table_flush(&t);
+}
+
+static void print_legend(FILE *out, const struct analysis *a, const struct tolerance_table *table)
+{
+	if (table->has_split_cell)
+		fputs("  (where they differ: writes/reads/data)\n", out);
+	if (table->has_all)
+		fputs("  (all: survives the failure of every domain at that level)\n", out);
+	if (table->has_untested)
+		fputs("  (-: not tested, because failures at that level can't affect the service)\n", out);
+	if (table->has_broken)
+		fprintf(out, "  (broken: not met even %s)\n", analysis_start_words(a));
+	if (table->is_undecided)
+		fputs("  (+: may be higher, because there are too many combinations to check)\n", out);
+}
+
+void tolerances_text(FILE *out, const char *file, const struct model *m, struct analysis *a)
+{
+	struct tolerance_table table = {.has_all = false};
+
+	for (uint32_t i = 0; i < m->nservices; i++)
+		if (!m->services[i].implied)
+			add_service(&table, m, a, i);
+	print_phrase(out, NULL, "{file %s}: failure tolerance (simultaneous failures of any domains at a "
+	             "level)\n", file);
+	print_lines(out, m, &table);
+	print_legend(out, a, &table);
+	vec_free(&table.lines);
+	table_release(&table.by_cells);
+	arena_release(&table.arena);
+}
+
+/* ---- JSON ---- */
+
+void json_tolerance(struct json *j, const char *key, int32_t tolerance)
+{
+	if (tolerance == TOLERANCE_UNBREAKABLE)
+		json_add_null(j, key);
+	else
+		json_int(j, key, tolerance);
+}
+
+void tolerances_json(struct json *j, const char *key, const struct model *m, struct analysis *a)
+{
+	json_open_array(j, key);
+	for (uint32_t i = 0; a && i < m->nservices; i++) {
+		struct tolerance t;
+
+		analysis_tolerance_for_clients(a, i, &t);
+		json_add(j, "{name: %s, groups: %u, undecided: ?!%d, tolerance: {",
+		         str_text(m->strings, m->services[i].name), m->services[i].nshards, t.undecided);
+		for (enum target target = 0; target < TARGETS; target++) {
+			json_open_object(j, target_names[target]);
+			for (uint32_t level = 1; level <= m->nlevels; level++)
+				json_tolerance(j, m->levels[level - 1], t.at[target][level]);
+			json_close(j);
+		}
+		json_add(j, "}}");
+	}
+	json_close(j);
+}

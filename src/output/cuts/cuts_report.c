@@ -1,0 +1,169 @@
+/* cuts_report - minimal cut sets as CSV and JSON */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "analysis/survive/survive.h"
+#include "output/columns.h"
+#include "output/cuts/cuts_report.h"
+#include "output/design_text_p.h"
+#include "output/output_p.h"
+#include "output/words/name_words.h"
+
+#define MAX_LISTED 10000 /* cut sets of a shard in JSON */
+
+#define SHARD_COLUMNS \
+	{.key = "service", .outer = true}, {.key = "group", .outer = true}, \
+	{.key = "broken_already", .outer = true}, {.key = "complete_up_to", .outer = true}
+
+static const struct report_column level_columns[] = {
+	SHARD_COLUMNS,
+	{.key = "levels"},
+	{.key = "cuts"},
+};
+static const struct report_column set_columns[] = {SHARD_COLUMNS, {.key = "domains"}};
+
+/* Begins a row. Returns the value of the first column that describes the set. */
+static struct value *next_set(struct rows_out *rows, const struct model *m,
+                              const struct cuts_report *r, uint32_t shard,
+                              const struct cut_sets *cuts)
+{
+	struct value *v = rows_add(rows, m, "shard %u, !%d", shard, cuts->broken_at_start);
+
+	if (cuts->complete < r->max)
+		value_int(v, cuts->complete);
+	return v + 1;
+}
+
+static void add_counts(struct rows_out *rows, const struct model *m, const struct cuts_report *r,
+                       uint32_t shard, const struct cut_sets *cuts)
+{
+	ARRAY_EACH(count, cuts->counts, cuts->ncounts) {
+		struct value *v = next_set(rows, m, r, shard, cuts);
+
+		for (uint32_t k = 0; k < count->size; k++)
+			value_item(v, level_label(m, count->levels[k]));
+		value_int(v + 1, (int64_t)count->cuts);
+	}
+}
+
+static void add_sets(struct rows_out *rows, const struct model *m, const struct cuts_report *r,
+                     uint32_t shard, const struct cut_sets *cuts)
+{
+	for (size_t i = 0; i < cuts->nsets; i++)
+		value_places(next_set(rows, m, r, shard, cuts), m, cuts->sets[i].domains,
+		             cuts->sets[i].size);
+}
+
+/* Returns the path of a place as a JSON string. `paths` keeps them, [place]. */
+static const struct strbuf *quoted_path(struct strbuf *paths, const struct model *m, place_id p)
+{
+	if (!paths[p].len) {
+		struct json quoted = json_to(NULL);
+
+		json_path(&quoted, NULL, m, p);
+		paths[p] = quoted.text;
+	}
+	return &paths[p];
+}
+
+/* The sets are nearly all of the output, so each is put together from finished pieces. */
+static void json_sets(struct json *j, const struct model *m, struct strbuf *paths,
+                      const struct cut_sets *cuts)
+{
+	CLEANUP(sb_release) struct strbuf element = {0};
+
+	json_open_array(j, "cuts");
+	struct json opening = json_element_writer(j);
+	json_open_object(&opening, NULL);
+	json_open_array(&opening, "domains");
+	ARRAY_EACH(set, cuts->sets, cuts->nsets < MAX_LISTED ? cuts->nsets : MAX_LISTED) {
+		sb_clear(&element);
+		sb_addn(&element, opening.text.text, opening.text.len);
+		for (uint32_t i = 0; i < set->size; i++) {
+			const struct strbuf *path = quoted_path(paths, m, set->domains[i]);
+
+			sb_addn(&element, path->text, path->len);
+			sb_addn(&element, i + 1 < set->size ? ", " : "]}", 2);
+		}
+		json_raw(j, element.text, element.len);
+	}
+	sb_release(&opening.text);
+	json_close(j);
+}
+
+static void json_shard(struct json *j, const struct model *m, const struct cuts_report *r,
+                       struct strbuf *paths, uint32_t shard, const struct cut_sets *cuts)
+{
+	json_open_object(j, NULL);
+	json_named_shard(j, m, shard);
+	json_add(j, "broken_already: ?!%d", cuts->broken_at_start);
+	if (cuts->complete < r->max)
+		json_int(j, "complete_up_to", cuts->complete);
+	if (!r->count_only && cuts->nsets > MAX_LISTED)
+		json_int(j, "listed", MAX_LISTED);
+	struct rows_out rows = rows_json(j, "counts", level_columns, COUNT_OF(level_columns));
+	add_counts(&rows, m, r, shard, cuts);
+	rows_done(&rows);
+	if (!r->count_only)
+		json_sets(j, m, paths, cuts);
+	json_close(j);
+}
+
+/* Writes the shards as CSV, or as an array of JSON if `j` isn't NULL. */
+static void cuts_by_shard(FILE *out, struct json *j, struct analysis *a,
+                          const struct cuts_report *r)
+{
+	const struct model *m = engine_model(analysis_engine(a));
+	struct cut_finder *finder = cut_finder_new(a, r->target, &r->levels, r->max);
+	const size_t nplaces = (size_t)m->ndomains + m->nshared;
+	CLEANUP(free_pointer) struct strbuf *paths = xcalloc(nplaces, sizeof(*paths));
+	struct rows_out csv;
+
+	if (!j)
+		csv = r->count_only ? rows_csv(out, level_columns, COUNT_OF(level_columns)) :
+		                      rows_csv(out, set_columns, COUNT_OF(set_columns));
+	for (uint32_t g = 0; g < m->nshards; g++) {
+		struct cut_sets cuts;
+
+		if (!cuts_include_shard(m, r, g))
+			continue;
+		work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
+		if (r->count_only)
+			cut_finder_count(finder, g, &cuts);
+		else
+			cut_finder_shard(finder, g, &cuts);
+		if (j)
+			json_shard(j, m, r, paths, g, &cuts);
+		else if (r->count_only)
+			add_counts(&csv, m, r, g, &cuts);
+		else
+			add_sets(&csv, m, r, g, &cuts);
+		/* a shard that is already broken, or whose search was incomplete, has at least one row */
+		if (!j && !cuts.ncounts && (cuts.broken_at_start || cuts.complete < r->max))
+			next_set(&csv, m, r, g, &cuts);
+	}
+	if (!j)
+		rows_done(&csv);
+	ARRAY_EACH(path, paths, nplaces)
+		sb_release(path);
+	cut_finder_free(finder);
+}
+
+void cuts_print(FILE *out, enum format format, struct analysis *a, const struct cuts_report *r)
+{
+	if (format == FORMAT_JSON) {
+		struct json j = json_report(out, r->file);
+
+		json_add(&j, "target: %s, max: %u, groups: [", target_names[r->target], r->max);
+		cuts_by_shard(out, &j, a, r);
+		json_close(&j);
+		json_stopped_early(&j, a);
+		json_end(&j);
+	} else if (r->all_targets) {
+		print_single_points(out, format, a, r);
+	} else if (format == FORMAT_CSV) {
+		cuts_by_shard(out, NULL, a, r);
+	} else {
+		print_cuts_answer(out, a, r);
+	}
+}

@@ -1,0 +1,359 @@
+/* cuts_text - the smallest sets of domains that break each service, and why they do */
+#include <string.h>
+
+#include "output/cuts/cut_tally_p.h"
+#include "output/design_text_p.h"
+#include "output/document/document_columns.h"
+#include "output/words/unit_words.h"
+#include "output/words/unknown_lines.h"
+
+enum {
+	SETS_IN_TABLE = 16, /* are shared among the services, but each gets SETS_OF_SERVICE */
+	SETS_OF_SERVICE = 3,
+	SETS_IF_VERBOSE = 200,
+};
+
+/* The cut sets of all shards of a service. */
+struct service_cuts {
+	uint32_t service, shards, broken_at_start;
+	uint32_t complete;            /* all sets up to this size were found */
+	VEC(struct cut_count) counts; /* the smallest sets first */
+	VEC(struct tallied_set) top;
+	bool too_many; /* `counts` has a set once for each shard, and `top` may miss worse ones */
+};
+typedef VEC(struct service_cuts) service_cuts_list;
+
+/* ---- merging the shards of a service ---- */
+
+static int compare_levels(const void *x, const void *y)
+{
+	const struct cut_count *a = x, *b = y;
+
+	return order_by(ORDER(a->size, b->size), memcmp(a->levels, b->levels, a->size));
+}
+
+static void merge_count(struct service_cuts *all, const struct cut_count *count)
+{
+	VEC_EACH(known, &all->counts)
+		if (!compare_levels(known, count)) {
+			known->cuts += count->cuts;
+			return;
+		}
+	vec_push(&all->counts, *count);
+}
+
+/* Counts each set once, no matter how many shards it breaks. */
+static void count_distinct_sets(const struct model *m, const struct cut_tally *sets,
+                                struct service_cuts *ret)
+{
+	vec_clear(&ret->counts);
+	for (uint32_t i = 0; i < sets->nsets; i++) {
+		const struct cut_set set = cut_tally_at(sets, i).set;
+		struct cut_count count = {.size = set.size, .cuts = 1};
+
+		for (uint32_t j = 0; j < set.size; j++)
+			count.levels[j] = place_level(m, set.domains[j]);
+		merge_count(ret, &count);
+	}
+}
+
+static void merge_shard(struct cut_finder *finder, uint32_t shard, struct cut_tally *sets,
+                        struct service_cuts *ret)
+{
+	struct cut_sets cuts;
+
+	if (sets->too_many)
+		cut_finder_count(finder, shard, &cuts);
+	else
+		cut_finder_shard(finder, shard, &cuts);
+	ret->shards++;
+	ret->broken_at_start += cuts.broken_at_start;
+	ret->complete = MIN(ret->complete, cuts.complete);
+	ARRAY_EACH(count, cuts.counts, cuts.ncounts)
+		merge_count(ret, count);
+	cut_tally_add(sets, cuts.sets, cuts.nsets);
+}
+
+static struct service_cuts merge_service(struct analysis *a, struct cut_finder *finder,
+                                         const struct cuts_report *r, uint32_t service)
+{
+	const struct model *m = engine_model(analysis_engine(a));
+	const struct service *sv = &m->services[service];
+	CLEANUP(cut_tally_release) struct cut_tally sets = {.max = r->max};
+	struct service_cuts all = {.service = service, .complete = r->max};
+	struct tallied_set top[SETS_IF_VERBOSE];
+
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
+		if (cuts_show_shard(m, r, g))
+			merge_shard(finder, g, &sets, &all);
+	}
+	all.too_many = sets.too_many;
+	if (!sets.too_many)
+		count_distinct_sets(m, &sets, &all);
+	vec_sort(&all.counts, compare_levels);
+	const uint32_t n = cut_tally_top(&sets, r->look.is_verbose ? SETS_IF_VERBOSE : SETS_IN_TABLE,
+	                                 top);
+
+	ARRAY_EACH(set, top, n)
+		vec_push(&all.top, *set);
+	return all;
+}
+
+/* Returns UINT32_MAX if no set was found. */
+static uint32_t fewest_failures(const struct service_cuts *c)
+{
+	return c->counts.len ? c->counts.at->size : UINT32_MAX;
+}
+
+/* Of equally small sets, more of them are worse. */
+static int weakest_first(const void *x, const void *y)
+{
+	const struct service_cuts *both[] = {x, y};
+	uint64_t smallest[2] = {0};
+
+	for (size_t i = 0; i < 2; i++)
+		VEC_EACH(count, &both[i]->counts)
+			smallest[i] += count->size == fewest_failures(both[i]) ? count->cuts : 0;
+	return order_by(ORDER(fewest_failures(x), fewest_failures(y)), ORDER(smallest[1], smallest[0]));
+}
+
+/* ---- the table ---- */
+
+struct cuts_table {
+	struct answer_form *a;
+	const struct cuts_report *r;
+	struct state *start; /* NULL if there is no time to find reasons */
+	bool has_shards;
+	size_t sets_of_service;
+};
+
+/* Adds "1 AZ + 2 nodes". */
+static void add_levels(struct strbuf *sb, const struct model *m, const struct cut_count *c)
+{
+	for (uint32_t first = 0, end = 0; first < c->size; first = end) {
+		while (end < c->size && c->levels[end] == c->levels[first])
+			end++;
+		sb_addf(sb, "%s%u ", first ? " + " : "", end - first);
+		sb_add_level_word(sb, m, c->levels[first], end - first > 1);
+	}
+}
+
+static void begin_service_row(struct answer_form *a, const struct service_cuts *c, bool is_first)
+{
+	if (is_first) {
+		begin_design_row(a, c->service);
+		return;
+	}
+	answer_row(a);
+	answer_cell(a, TONE_PLAIN, "%s", "");
+}
+
+static void add_count_rows(struct answer_form *a, const struct service_cuts *c)
+{
+	VEC_EACH(count, &c->counts) {
+		begin_service_row(a, c, count == c->counts.at);
+		answer_cell(a, TONE_PLAIN, "%s", TEXT(&a->arena, add_levels, a->model, count));
+		answer_cell(a, TONE_PLAIN, "%ju", (uintmax_t)count->cuts);
+	}
+}
+
+/* Counts the sets that have no row: "and 12 more sets of 2 to 3". */
+static void add_further_sets(struct answer_form *a, const struct service_cuts *c, size_t shown)
+{
+	const uint32_t most = c->counts.at[c->counts.len - 1].size;
+	uint32_t least = 0;
+	uintmax_t all = 0;
+
+	VEC_EACH(count, &c->counts) {
+		all += count->cuts;
+		if (!least && all > shown)
+			least = count->size;
+	}
+	if (!least)
+		return;
+	begin_service_row(a, c, false);
+	if (least == most)
+		answer_cell(a, TONE_FAINT, "{count %ju|more set|more sets} of {count %u|failure|failures}",
+		            all - shown, least);
+	else
+		answer_cell(a, TONE_FAINT, "%ju more, of %u to %u failures", all - shown, least, most);
+	answer_line(a, LABEL_MORE,
+	            a->is_verbose ? "--format csv lists every set" :
+	                            "--verbose lists more sets, and --format csv all");
+}
+
+/* Single points of failure come before the usual limit. */
+static size_t count_shown_sets(const struct cuts_table *t, const struct service_cuts *c)
+{
+	size_t shown = answer_limit(t->a, c->top.len, t->sets_of_service);
+
+	while (shown < c->top.len && c->top.at[shown].set.size == 1)
+		shown++;
+	return shown;
+}
+
+static void add_set_rows(const struct cuts_table *t, const struct service_cuts *c)
+{
+	struct answer_form *a = t->a;
+	const size_t shown = count_shown_sets(t, c);
+
+	ARRAY_EACH(s, c->top.at, shown) {
+		begin_service_row(a, c, s == c->top.at);
+		answer_cell(a, s->set.size == 1 ? TONE_BAD : TONE_PLAIN, "%s",
+		            TEXT(&a->arena, add_cut_members, a->model, &s->set));
+		if (t->has_shards)
+			answer_cell(a, TONE_PLAIN, "%u of %u", s->shards, c->shards);
+		answer_cell(a, TONE_PLAIN, "%s",
+		            t->start ? explain_cut(a, t->start, t->r, c->service, &s->set) : "-");
+	}
+	add_further_sets(a, c, shown);
+}
+
+static void add_cuts_table(struct answer_form *a, const struct analysis *analysis,
+                           const struct cuts_report *r, const service_cuts_list *all)
+{
+	static const char *const titles[TARGETS] = {
+		"Writes stop if these fail",
+		"Reads stop if these fail",
+		"Data is at risk if these fail",
+	};
+	struct cuts_table t = {.a = a, .r = r};
+	size_t n = 0;
+
+	VEC_EACH(c, all) {
+		n += c->counts.len > 0;
+		t.has_shards |= c->counts.len && c->shards > 1 && !r->count_only;
+	}
+	if (!n)
+		return;
+	const size_t shown = answer_limit(a, n, SERVICES_IN_TABLE);
+
+	t.sets_of_service = MAX(SETS_IN_TABLE / n, (size_t)SETS_OF_SERVICE);
+	answer_column(a, COLUMN_OF_WORDS, "Service");
+	answer_column(a, COLUMN_OF_WORDS, titles[r->target]);
+	if (t.has_shards)
+		answer_column(a, COLUMN_OF_AMOUNTS, "Shards");
+	if (r->count_only) {
+		answer_column(a, COLUMN_OF_AMOUNTS, "Such sets");
+		ARRAY_EACH(c, all->at, shown)
+			add_count_rows(a, c);
+	} else {
+		answer_column(a, COLUMN_OF_WORDS, "Why");
+		t.start = work_ended(analysis_work_limit(analysis)) ? NULL : design_start_state(analysis);
+		ARRAY_EACH(c, all->at, shown)
+			add_set_rows(&t, c);
+		state_free(t.start);
+	}
+	answer_add_rest(a, n - shown, "service", "services");
+}
+
+/* ---- the headline and the lines ---- */
+
+static const char *const effects[TARGETS] = {"stop writes", "stop reads", "risk data"};
+
+/* Names the services that the fewest failures break. Implied ones count for their owners. */
+static const char *name_weakest(struct answer_form *a, const service_cuts_list *all)
+{
+	uint32_t n = 0, of = 0, service = all->at->service;
+
+	VEC_EACH(c, all) {
+		if (a->model->services[c->service].implied || a->model->services[c->service].outside)
+			continue;
+		of++;
+		if (fewest_failures(c) == fewest_failures(all->at)) {
+			service = c->service;
+			n++;
+		}
+	}
+	if (n > 1 && n == of)
+		return "every service";
+	return n > 1 ? answer_text(a, "%u of your %u services", n, of) :
+	               design_service_name(a, service);
+}
+
+static void add_cuts_headline(struct answer_form *a, const struct cuts_report *r,
+                              const service_cuts_list *all)
+{
+	const uint32_t fewest = all->len ? fewest_failures(all->at) : UINT32_MAX;
+	const char *effect = effects[r->target];
+	const char *none = add_skipped_levels(a, &r->levels) ? "at these levels" :
+	                                                       "no single point of failure";
+	uint32_t complete = r->max, broken = 0;
+
+	VEC_EACH(c, all) {
+		complete = MIN(complete, c->complete);
+		broken += c->broken_at_start;
+	}
+	if (fewest == 1)
+		answer_headline(a, "single point of failure", TONE_BAD, "one failure can %s in %s.", effect,
+		                name_weakest(a, all));
+	else if (broken)
+		answer_headline(a, "already broken", TONE_BAD, "it takes no failure to %s in %s.", effect,
+		                TEXT(&a->arena, sb_add_shards, a->model, broken));
+	else if (!complete)
+		answer_headline(a, "unknown", TONE_WARNING, "can't tell whether one failure can %s.",
+		                effect);
+	else if (fewest != UINT32_MAX)
+		answer_headline(a, none, TONE_STRONG, "%u failures can %s in %s.", fewest, effect,
+		                name_weakest(a, all));
+	else
+		answer_headline(a, none, TONE_STRONG, "{count %u|failure|failures at once} can't %s.",
+		                complete, effect);
+}
+
+static void add_cuts_lines(struct answer_form *a, const struct cuts_report *r,
+                           const service_cuts_list *all)
+{
+	CLEANUP(vec_release) named_ids broken = {0}, safe = {0}, incomplete = {0}, crowded = {0};
+	uint32_t complete = r->max;
+
+	VEC_EACH(c, all) {
+		complete = MIN(complete, c->complete);
+		if (c->broken_at_start)
+			vec_push(&broken, c->service);
+		if (c->too_many)
+			vec_push(&crowded, c->service);
+		if (c->complete < r->max)
+			vec_push(&incomplete, c->service);
+		else if (!c->counts.len && !c->broken_at_start && !a->model->services[c->service].outside)
+			vec_push(&safe, c->service);
+	}
+	add_broken_services(a, r->target, &broken);
+	if (safe.len && safe.len < all->len)
+		answer_line(a, LABEL_NO_EFFECT, "{count %u|failure|failures} can't %s in %s", r->max,
+		            effects[r->target], design_service_names(a, &safe));
+	if (incomplete.len)
+		answer_line(a, LABEL_NOT_CHECKED, "sets of %u or more for %s: search limit reached",
+		            complete + 1, design_service_names(a, &incomplete));
+	if (crowded.len) {
+		answer_line(a, LABEL_NOT_CHECKED, "which sets of %s are the worst: there are too many",
+		            design_service_names(a, &crowded));
+		answer_detail(a, "a set counts once for each shard; try --shard or --levels");
+	}
+	add_external_services(a);
+	answer_add_guesses(a);
+}
+
+void print_cuts_answer(FILE *out, struct analysis *analysis, const struct cuts_report *r)
+{
+	const struct model *m = engine_model(analysis_engine(analysis));
+	struct cut_finder *finder = cut_finder_new(analysis, r->target, &r->levels, r->max);
+	CLEANUP(answer_release) struct answer_form a = answer_for(m, r->look);
+	CLEANUP(vec_release) service_cuts_list all = {0};
+
+	for (uint32_t s = 0; s < m->nservices; s++) {
+		const struct service_cuts cuts = merge_service(analysis, finder, r, s);
+
+		if (cuts.shards)
+			vec_push(&all, cuts);
+	}
+	cut_finder_free(finder);
+	vec_sort(&all, weakest_first);
+	add_cuts_headline(&a, r, &all);
+	add_cuts_table(&a, analysis, r, &all);
+	add_cuts_lines(&a, r, &all);
+	answer_print(out, &a, r->look);
+	VEC_EACH(c, &all)
+		free_all(c->counts.at, c->top.at);
+}

@@ -1,0 +1,264 @@
+/* single_points_report - what the failure of each domain alone breaks: `cuts --failures 1` */
+#include <string.h>
+
+#include "base/sort.h"
+#include "model/names.h"
+#include "output/columns.h"
+#include "output/design_text_p.h"
+#include "output/document/document_columns.h"
+#include "output/words/unknown_lines.h"
+
+#define POINTS_SHOWN 30
+#define REASONS_SHOWN 8
+
+/* What the failure of a domain breaks. */
+struct point {
+	place_id place;
+	char *path;
+	uint32_t shards[TARGETS];
+	named_ids services[TARGETS], any; /* any: with one of the targets broken */
+};
+
+struct points {
+	struct cut_finder *finders[TARGETS];
+	struct point *of; /* [place], later the `n` that break something, the worst first */
+	size_t n;
+	named_ids broken_at_start[TARGETS];
+	bool is_incomplete;
+	struct arena arena;
+};
+
+static void points_release(struct points *all)
+{
+	for (enum target t = 0; t < TARGETS; t++) {
+		cut_finder_free(all->finders[t]);
+		vec_free(&all->broken_at_start[t]);
+		ARRAY_EACH(p, all->of, all->n)
+			vec_free(&p->services[t]);
+	}
+	ARRAY_EACH(p, all->of, all->n)
+		vec_free(&p->any);
+	arena_release(&all->arena);
+}
+
+/* Services come in their order. */
+static void add_service_once(named_ids *services, uint32_t service)
+{
+	if (!services->len || services->at[services->len - 1] != service)
+		vec_push(services, service);
+}
+
+static void collect_shard_points(struct points *all, uint32_t service, uint32_t shard)
+{
+	for (enum target t = 0; t < TARGETS; t++) {
+		struct cut_sets cuts;
+
+		cut_finder_shard(all->finders[t], shard, &cuts);
+		if (cuts.broken_at_start)
+			add_service_once(&all->broken_at_start[t], service);
+		all->is_incomplete |= !cuts.broken_at_start && !cuts.complete;
+		ARRAY_EACH(set, cuts.sets, cuts.nsets) {
+			struct point *point = &all->of[set->domains[0]];
+
+			point->shards[t]++;
+			add_service_once(&point->services[t], service);
+			add_service_once(&point->any, service);
+		}
+	}
+}
+
+static uint32_t most_shards(const struct point *p)
+{
+	uint32_t most = 0;
+
+	for (enum target t = 0; t < TARGETS; t++)
+		most = p->shards[t] > most ? p->shards[t] : most;
+	return most;
+}
+
+/* Sorts by the number of broken shards, then by target, level and path. */
+static int compare_points(const void *x, const void *y, void *model)
+{
+	const struct point *a = x, *b = y;
+	int order = ORDER(most_shards(b), most_shards(a));
+
+	for (enum target t = 0; t < TARGETS; t++)
+		order = order_by(order, ORDER(b->shards[t], a->shards[t]));
+	order = order_by(order, ORDER(place_level(model, a->place), place_level(model, b->place)));
+	return order_by(order, strcmp(a->path, b->path));
+}
+
+static void find_points(struct points *all, struct analysis *a, const struct cuts_report *r,
+                        enum format format)
+{
+	const struct model *m = engine_model(analysis_engine(a));
+	const uint32_t nplaces = m->ndomains + m->nshared;
+
+	all->of = arena_alloc(&all->arena, nplaces * sizeof(*all->of));
+	for (enum target t = 0; t < TARGETS; t++)
+		all->finders[t] = cut_finder_new(a, t, &r->levels, 1);
+	for (uint32_t g = 0; g < m->nshards; g++) {
+		work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
+		if (format == FORMAT_TEXT ? cuts_show_shard(m, r, g) : cuts_include_shard(m, r, g))
+			collect_shard_points(all, model_service_of(m, g), g);
+	}
+	for (place_id p = 0; p < nplaces; p++) {
+		struct point point = all->of[p];
+
+		if (!point.any.len)
+			continue;
+		point.place = p;
+		point.path = place_path(m, p, &all->arena);
+		all->of[all->n++] = point;
+	}
+	sort_stable_with(all->of, all->n, sizeof(*all->of), compare_points, (void *)(uintptr_t)m);
+}
+
+static void print_points_csv(FILE *out, const struct model *m, const struct points *all)
+{
+	static const struct report_column columns[] = {
+		{.key = "writes"}, {.key = "reads"},    {.key = "data"},
+		{.key = "domain"}, {.key = "services"},
+	};
+	struct rows_out rows = rows_csv(out, columns, COUNT_OF(columns));
+
+	ARRAY_EACH(p, all->of, all->n)
+		rows_add(&rows, m, "%u, %u, %u, place %u, %zu", p->shards[TARGET_WRITES],
+		         p->shards[TARGET_READS], p->shards[TARGET_DATA], p->place, p->any.len);
+	rows_done(&rows);
+}
+
+/* ---- the answer ---- */
+
+static const char *name_victims(struct answer_form *a, const struct point *p, enum target t)
+{
+	const char *names = design_service_names(a, &p->services[t]);
+
+	VEC_EACH(service, &p->services[t])
+		if (a->model->services[*service].nshards > 1)
+			return answer_text(a, "{count %u|shard|shards} of %s", p->shards[t], names);
+	return names;
+}
+
+/* Names the widest domain around it, whose row it often explains. */
+static const char *name_point(struct answer_form *a, place_id p)
+{
+	const struct model *m = a->model;
+
+	if (p >= m->ndomains || m->domains[p].level < 2 || m->level_count[1] < 2)
+		return answer_text(a, "{domain %u}", p);
+	return answer_text(a, "{domain %u} in {place %u}", p, domain_at_level(m, p, 1));
+}
+
+static void add_point_row(struct answer_form *a, const struct point *p)
+{
+	answer_row(a);
+	answer_cell(a, TONE_STRONG, "%s", name_point(a, p->place));
+	for (enum target t = 0; t < TARGETS; t++)
+		if (p->shards[t])
+			answer_cell(a, t == TARGET_DATA ? TONE_LOSS : TONE_BAD, "%s", name_victims(a, p, t));
+		else
+			answer_cell(a, TONE_FAINT, "-");
+}
+
+static void answer_points(struct answer_form *a, const struct cuts_report *r,
+                          const struct points *all)
+{
+	const size_t shown = answer_limit(a, all->n, POINTS_SHOWN);
+
+	for (enum target t = 0; t < TARGETS; t++)
+		add_broken_services(a, t, &all->broken_at_start[t]);
+	const bool is_broken = a->lines.len > 0;
+	const char *none = add_skipped_levels(a, &r->levels) ? "at these levels" :
+	                                                       "no single point of failure";
+
+	if (all->n)
+		answer_headline(a,
+		                answer_text(a, "{count %zu|single point|single points} of failure", all->n),
+		                TONE_BAD, "the failure of {domain %u} harms {count %zu|service|services}.",
+		                all->of->place, all->of->any.len);
+	else if (all->is_incomplete)
+		answer_headline(a, "unknown", TONE_WARNING, "can't tell whether one failure does harm.");
+	else if (is_broken)
+		answer_headline(a, "already broken", TONE_BAD, "no single failure breaks anything else.");
+	else
+		answer_headline(a, none, TONE_STRONG, "one failure stops nothing and risks no data.");
+	answer_headings(a, "If this fails", "Writes stop", "Reads stop", "Data at risk");
+	a->wrapping = UINT8_MAX - 1; /* all but the first column */
+	ARRAY_EACH(p, all->of, shown)
+		add_point_row(a, p);
+	answer_add_rest(a, all->n - shown, "domain", "domains");
+	if (all->is_incomplete)
+		answer_line(a, LABEL_NOT_CHECKED, "some failures, because the search limit was reached");
+}
+
+/* The point that explains each target of a service, or ROOT. */
+struct point_reason {
+	place_id of[TARGETS];
+};
+
+/* Prefers the point that breaks the least, which is most specific. */
+static void choose_reasons(const struct points *all, struct point_reason *ret)
+{
+	for (enum target t = 0; t < TARGETS; t++)
+		ARRAY_EACH(p, all->of, all->n)
+			VEC_EACH(service, &p->services[t])
+				ret[*service].of[t] = p->place;
+}
+
+/* Reads only get a line if writes have none. */
+static void explain_service(struct answer_form *a, struct state *start, struct cuts_report question,
+                            uint32_t service, const struct point_reason *points)
+{
+	for (enum target t = 0; t < TARGETS; t++) {
+		const struct cut_set set = {{points->of[t]}, 1};
+
+		if (points->of[t] == ROOT || (t == TARGET_READS && points->of[TARGET_WRITES] != ROOT))
+			continue;
+		question.target = t;
+		answer_line(a, LABEL_WHY, "if {place %u} fails: %s", points->of[t],
+		            explain_cut(a, start, &question, service, &set));
+		answer_subject(a, "%s", design_service_name(a, service));
+	}
+}
+
+static void add_point_reasons(struct answer_form *a, const struct analysis *analysis,
+                              const struct cuts_report *r, const struct points *all)
+{
+	if (!all->n || work_ended(analysis_work_limit(analysis)))
+		return;
+	CLEANUP(free_pointer) struct point_reason *of = xcalloc(a->model->nservices, sizeof(*of));
+	struct state *start = design_start_state(analysis);
+	size_t shown = 0;
+
+	choose_reasons(all, of);
+	for (uint32_t s = 0; s < a->model->nservices; s++) {
+		if (!of[s].of[TARGET_WRITES] && !of[s].of[TARGET_READS] && !of[s].of[TARGET_DATA])
+			continue;
+		if (shown++ == REASONS_SHOWN && !a->is_verbose) {
+			answer_line(a, LABEL_MORE, "--verbose explains the other services");
+			break;
+		}
+		explain_service(a, start, *r, s, &of[s]);
+	}
+	state_free(start);
+}
+
+void print_single_points(FILE *out, enum format format, struct analysis *analysis,
+                         const struct cuts_report *r)
+{
+	const struct model *m = engine_model(analysis_engine(analysis));
+	CLEANUP(answer_release) struct answer_form a = answer_for(m, r->look);
+	CLEANUP(points_release) struct points all = {.n = 0};
+
+	find_points(&all, analysis, r, format);
+	if (format == FORMAT_CSV) {
+		print_points_csv(out, m, &all);
+		return;
+	}
+	answer_points(&a, r, &all);
+	add_point_reasons(&a, analysis, r, &all);
+	add_external_services(&a);
+	answer_add_guesses(&a);
+	answer_print(out, &a, r->look);
+}

@@ -1,0 +1,195 @@
+/* diff_json - a comparison as JSON */
+#include <stdio.h>
+
+#include "analysis/diff/diff_result.h"
+#include "output/check/tolerances.h"
+#include "output/diff/diff_report.h"
+#include "output/output_p.h"
+#include "output/words/name_words.h"
+
+static const char *const side_names[DIFF_SIDES] = {"old", "new"};
+
+/* ---- services ---- */
+
+static void json_levels(struct json *j, const struct diff *d, uint32_t service, enum target t)
+{
+	bool any = false;
+
+	VEC_EACH(c, &d->tolerances) {
+		if (c->service != service || c->at[DIFF_OLD][t] == c->at[DIFF_NEW][t])
+			continue;
+		if (!any)
+			json_open_object(j, target_names[t]);
+		any = true;
+		json_open_object(j, level_label(j->model, c->level));
+		for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+			json_tolerance(j, side_names[side], c->at[side][t]);
+		json_close(j);
+	}
+	if (any)
+		json_close(j);
+}
+
+static void json_service(struct json *j, const struct diff *d, uint32_t service)
+{
+	const struct service *s = &j->model->services[service];
+	uint64_t new = d->shards_only[DIFF_NEW][service],
+	         gone = d->shards_only[DIFF_OLD][d->services[DIFF_NEW][service]],
+	         weaker = 0, stronger = 0;
+	bool changed = new || gone;
+
+	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++) {
+		weaker += (senses_of_shard(d, g) & DIFF_WORSE) != 0;
+		stronger += (senses_of_shard(d, g) & DIFF_BETTER) != 0;
+	}
+	VEC_EACH(c, &d->tolerances)
+		changed |= c->service == service;
+	if (!changed && !weaker && !stronger)
+		return;
+	json_add(j, "{name: name %u, tolerance: {", s->name);
+	for (enum target t = 0; t < TARGETS; t++)
+		json_levels(j, d, service, t);
+	json_add(j, "}, groups: {weaker: %jd, stronger: %jd, new: %jd, gone: %jd}}", weaker, stronger,
+	         new, gone);
+}
+
+static void json_services(struct json *j, const struct diff *d)
+{
+	static const char *const keys[DIFF_SIDES] = {"services_gone", "services_new"};
+
+	json_open_array(j, "services");
+	for (uint32_t s = 0; s < j->model->nservices; s++)
+		if (d->services[DIFF_NEW][s] != NO_MATCH)
+			json_service(j, d, s);
+	json_close(j);
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		const struct model *m = diff_model(d, side);
+
+		json_open_array(j, keys[side]);
+		for (uint32_t s = 0; s < m->nservices; s++)
+			if (d->services[side][s] == NO_MATCH)
+				json_text(j, NULL, name_in(m, m->services[s].name));
+		json_close(j);
+	}
+}
+
+/* ---- domains and replicas ---- */
+
+static void json_domains(struct json *j, const struct diff *d)
+{
+	static const char *const keys[DIFF_SIDES] = {"gone", "new"};
+
+	json_add(j, "domains: {renamed: [");
+	VEC_EACH(r, &d->renames) {
+		json_open_object(j, NULL);
+		json_path(j, "from", diff_model(d, DIFF_OLD), r->at[DIFF_OLD]);
+		json_add(j, "to: place %u}", r->at[DIFF_NEW]);
+	}
+	json_close(j);
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		json_places(j, keys[side], diff_model(d, side), d->domains_only[side].at,
+		            (uint32_t)d->domains_only[side].len);
+	json_close(j);
+}
+
+static void json_renames(struct json *j, const struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	json_open_array(j, "services_renamed");
+	VEC_EACH(s, &d->service_renames)
+		json_add(j, "{from: %s, to: name %u}", name_in(old, old->services[s->at[DIFF_OLD]].name),
+		         new->services[s->at[DIFF_NEW]].name);
+	json_add(j, "], groups_renamed: [");
+	VEC_EACH(g, &d->shard_renames)
+		json_add(j, "{service: name %u, from: %s, to: name %u}",
+		         new->services[model_service_of(new, g->at[DIFF_NEW])].name,
+		         name_in(old, old->shards[g->at[DIFF_OLD]].name),
+		         new->shards[g->at[DIFF_NEW]].name);
+	json_close(j);
+}
+
+static void json_moves(struct json *j, const struct diff *d)
+{
+	const struct model *m = j->model;
+
+	json_open_array(j, "moves");
+	VEC_EACH(c, &d->moves) {
+		const char *role = role_info[c->role[DIFF_NEW]].name,
+		           *old_role = role_info[c->role[DIFF_OLD]].name;
+
+		json_add(j, "{service: name %u, group: name %u, role: %s, old_role: ?%s",
+		         m->services[model_service_of(m, c->shard)].name, m->shards[c->shard].name, role,
+		         role == old_role ? NULL : old_role);
+		json_path(j, "from", diff_model(d, DIFF_OLD), c->place[DIFF_OLD]);
+		json_add(j, "to: place %u}", c->place[DIFF_NEW]);
+	}
+	json_close(j);
+}
+
+/* ---- requirements, parameters and findings ---- */
+
+static void json_setting_changes(struct json *j, const char *key, const char *what,
+                                 const struct setting_change *all, size_t n, unsigned sense)
+{
+	json_open_array(j, key);
+	ARRAY_EACH(c, all, n) {
+		if (c->sense != sense)
+			continue;
+		json_add(j, "{service: ?%s", *c->service ? c->service : NULL);
+		json_text(j, what, c->what);
+		json_add(j, "old: ?%s, new: ?%s}", c->at[DIFF_OLD], c->at[DIFF_NEW]);
+	}
+	json_close(j);
+}
+
+static void json_findings(struct json *j, const struct diff *d)
+{
+	json_open_object(j, "findings");
+	for (int side = DIFF_NEW; side >= DIFF_OLD; side--) {
+		json_open_array(j, side == DIFF_NEW ? "new" : "gone");
+		VEC_EACH(found, &d->findings[side]) {
+			const struct diag *f = *found;
+
+			json_add(j, "{code: %s, severity: %s, service: ?%s, group: ?%s", f->code,
+			         severity_name(f->severity), f->service, f->shard);
+			json_texts(j, "domains", f->domains);
+			json_add(j, "message: %s}", f->message);
+		}
+		json_close(j);
+	}
+	json_close(j);
+}
+
+void diff_json(FILE *out, const struct diff *d)
+{
+	struct json j = json_report(out, NULL);
+
+	j.model = diff_model(d, DIFF_NEW);
+	json_add(&j, "old: %s, new: %s, worse: !%d, better: !%d, proven: !%d", d->files[DIFF_OLD].name,
+	         d->files[DIFF_NEW].name, d->senses & DIFF_WORSE, d->senses & DIFF_BETTER,
+	         !d->undecided);
+	json_stopped_early(&j, d->files[DIFF_NEW].analysis);
+	json_services(&j, d);
+	json_renames(&j, d);
+	json_open_array(&j, "deaths");
+	VEC_EACH(c, &d->failures) {
+		enum diff_side side = c->place[DIFF_NEW] == NO_MATCH ? DIFF_OLD : DIFF_NEW;
+
+		json_open_object(&j, NULL);
+		json_path(&j, "domain", diff_model(d, side), c->place[side]);
+		for (enum target t = 0; t < TARGETS; t++) {
+			json_open_object(&j, target_names[t]);
+			json_add(&j, "old: %jd, new: %jd}", c->shards[DIFF_OLD][t], c->shards[DIFF_NEW][t]);
+		}
+		json_close(&j);
+	}
+	json_close(&j);
+	json_moves(&j, d);
+	json_findings(&j, d);
+	json_setting_changes(&j, "goals_loosened", "goal", d->goals.at, d->goals.len, DIFF_WORSE);
+	json_setting_changes(&j, "goals_tightened", "goal", d->goals.at, d->goals.len, DIFF_BETTER);
+	json_setting_changes(&j, "parameters", "name", d->parameters.at, d->parameters.len, 0);
+	json_domains(&j, d);
+	json_end(&j);
+}

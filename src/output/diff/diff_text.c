@@ -1,0 +1,498 @@
+/* diff_text - a comparison as a headline and tables of what is worse, better and different */
+#include <string.h>
+
+#include "analysis/diff/diff_result.h"
+#include "analysis/survive/survive.h"
+#include "base/prose.h"
+#include "model/implied.h"
+#include "model/names.h"
+#include "output/diff/diff_text_p.h"
+#include "output/words/unknown_lines.h"
+
+#define TOPIC_ROWS 8u /* JSON has all of them */
+#define NAMES_SHOWN 4u
+#define NOTHING "-"
+
+/* ---- rows ---- */
+
+/* The rows of one topic in a table. */
+struct diff_rows {
+	const struct diff *d;
+	struct answer_form *a; /* its model is that of the new file */
+	unsigned sense;        /* of all rows; 0 for changes that are neither worse nor better */
+	uint64_t n;            /* with those that aren't shown */
+};
+
+/* Counts a row. Returns false if the topic has enough already. */
+static bool begin_row(struct diff_rows *r)
+{
+	if (++r->n > TOPIC_ROWS && !r->a->is_verbose)
+		return false;
+	answer_row(r->a);
+	return true;
+}
+
+static void end_topic(struct diff_rows *r)
+{
+	if (r->n > TOPIC_ROWS && !r->a->is_verbose) {
+		answer_row(r->a);
+		answer_cell(r->a, TONE_FAINT, "and %ju more", r->n - TOPIC_ROWS);
+	}
+	r->n = 0;
+}
+
+/* Fills the row that was begun. The texts are sanitized already. */
+static void fill_row(struct diff_rows *r, const char *subject, const char *what, const char *before,
+                     const char *now)
+{
+	answer_cell(r->a, TONE_PLAIN, "%s", subject);
+	answer_cell(r->a, TONE_PLAIN, "%s", what);
+	answer_cell(r->a, TONE_PLAIN, "%s", before);
+	answer_cell(r->a, r->sense == DIFF_WORSE ? TONE_BAD : TONE_STRONG, "%s", now);
+}
+
+/* Returns a name in either file. */
+static const char *name_of(struct diff_rows *r, enum diff_side side, add_item_fn *add, uint32_t id)
+{
+	CLEANUP(sb_release) struct strbuf name = {0};
+
+	if (id == NO_MATCH)
+		return NOTHING;
+	add(&name, diff_model(r->d, side), id);
+	return answer_text(r->a, "%s", sb_text(&name));
+}
+
+static void add_place_with_level(struct strbuf *sb, const struct model *m, place_id p)
+{
+	sb_add_places(sb, m, &p, 1);
+}
+
+/* ---- failure tolerance ---- */
+
+static const char *name_tolerance(struct answer_form *a, int32_t n)
+{
+	if (n == TOLERANCE_NOT_EVEN_HEALTHY)
+		return "broken";
+	return n == TOLERANCE_UNBREAKABLE ? "all" : answer_text(a, "%u", (unsigned)n);
+}
+
+static const char *name_survived(struct answer_form *a, uint8_t level, const char *const *targets,
+                                 size_t n)
+{
+	CLEANUP(sb_release) struct strbuf names = {0};
+
+	if (n == TARGETS)
+		return answer_text(a, "{kind %u} failures survived", level);
+	sb_add_names(&names, targets, n, n);
+	return answer_text(a, "{kind %u} failures survived (%s)", level, sb_text(&names));
+}
+
+/* Adds the change at a level. Targets with the same values share a row. */
+static void add_tolerance_rows(struct diff_rows *r, const char *subject,
+                               const struct tolerance_change *c)
+{
+	bool is_added[TARGETS] = {false};
+
+	for (enum target first = 0; first < TARGETS; first++) {
+		const int32_t old = c->at[DIFF_OLD][first], new = c->at[DIFF_NEW][first];
+		const char *targets[TARGETS];
+		size_t n = 0;
+
+		if (is_added[first] || sense_of_more(old, new, DIFF_BETTER) != r->sense)
+			continue;
+		for (enum target t = first; t < TARGETS; t++)
+			if (c->at[DIFF_OLD][t] == old && c->at[DIFF_NEW][t] == new) {
+				is_added[t] = true;
+				targets[n++] = target_names[t];
+			}
+		if (begin_row(r))
+			fill_row(r, subject, name_survived(r->a, c->level, targets, n),
+			         name_tolerance(r->a, old), name_tolerance(r->a, new));
+	}
+}
+
+static bool has_tolerance_row(const struct diff_rows *r, uint32_t service)
+{
+	VEC_EACH(c, &r->d->tolerances)
+		for (enum target t = 0; t < TARGETS && c->service == service; t++)
+			if (sense_of_more(c->at[DIFF_OLD][t], c->at[DIFF_NEW][t], DIFF_BETTER) == r->sense)
+				return true;
+	return false;
+}
+
+/* The change of an implied service is that of its own, unless that has a row already. */
+static void add_service_tolerances(struct diff_rows *r)
+{
+	VEC_EACH(c, &r->d->tolerances) {
+		const uint32_t service = owner_of_service(r->a->model, c->service);
+
+		if (service == c->service || !has_tolerance_row(r, service))
+			add_tolerance_rows(r, name_of(r, DIFF_NEW, sb_add_name_of_service, service), c);
+	}
+}
+
+/* The shards of a service that have some change in the sense of the table. */
+struct changed_shards { uint32_t first, n; };
+
+static void count_shard(struct changed_shards *c, uint32_t shard, unsigned has_change)
+{
+	if (has_change && !c->n++)
+		c->first = shard;
+}
+
+static const char *name_shards(struct diff_rows *r, struct changed_shards c)
+{
+	const uint32_t service = model_service_of(r->a->model, c.first);
+	const struct service *sv = &r->a->model->services[service];
+
+	if (sv->nshards == 1 || sv->implied)
+		return answer_text(r->a, "{service %u}", owner_of_service(r->a->model, service));
+	if (c.n == 1)
+		return answer_text(r->a, "{service %u}/{shard %u}", service, c.first);
+	return answer_text(r->a, "{service %u}/{shard %u} and %u more", service, c.first, c.n - 1);
+}
+
+/* Adds a row for a property that is bad, and that the shards have gained or lost. */
+static void add_weakness_row(struct diff_rows *r, struct changed_shards c, const char *weakness)
+{
+	const bool is_worse = r->sense == DIFF_WORSE;
+
+	if (begin_row(r))
+		fill_row(r, name_shards(r, c), weakness, is_worse ? "no" : "yes", is_worse ? "yes" : "no");
+}
+
+/* Adds shards that changed in a service whose tolerance didn't, because others determine it. */
+static void add_shard_rows(struct diff_rows *r, uint32_t service)
+{
+	const struct diff *d = r->d;
+	const struct service *sv = &r->a->model->services[service];
+	struct changed_shards tolerance = {0}, copies = {0}, shared = {0};
+
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		count_shard(&tolerance, g, d->shard_senses[g] & r->sense);
+		count_shard(&copies, g, d->copies[g].sense & r->sense);
+		count_shard(&shared, g, d->shared_senses[g] & r->sense);
+	}
+	if (!(tolerance.n + copies.n + shared.n) || has_tolerance_row(r, service) ||
+	    has_tolerance_row(r, owner_of_service(r->a->model, service)))
+		return;
+	if (tolerance.n)
+		add_tolerance_rows(r, name_shards(r, tolerance),
+		                   &d->shard_examples[service][r->sense == DIFF_WORSE]);
+	if (copies.n)
+		add_weakness_row(r, copies, answer_text(r->a, "all copies in one {kind %u}",
+		                                        d->copies[copies.first].level));
+	if (shared.n)
+		add_weakness_row(r, shared, "one shared domain breaks it");
+}
+
+/* ---- single failures ---- */
+
+static bool has_sense(const struct diff_rows *r, const struct failure_change *c, enum target t)
+{
+	return sense_of_more((int64_t)c->shards[DIFF_OLD][t], (int64_t)c->shards[DIFF_NEW][t],
+	                     DIFF_WORSE) == r->sense;
+}
+
+/* If shards were added, a domain that broke all of them breaks more now, which isn't worse. */
+static bool failure_matters(const struct diff_rows *r, const struct failure_change *c)
+{
+	for (enum target t = 0; t < TARGETS; t++)
+		if (has_sense(r, c, t) &&
+		    (r->d->same_shards || !c->shards[DIFF_OLD][t] || !c->shards[DIFF_NEW][t]))
+			return true;
+	return false;
+}
+
+static void add_failure_row(struct diff_rows *r, const struct failure_change *c, enum target t,
+                            const char *what)
+{
+	const enum diff_side side = c->place[DIFF_NEW] == NO_MATCH ? DIFF_OLD : DIFF_NEW;
+
+	if (has_sense(r, c, t) && begin_row(r))
+		fill_row(r, answer_text(r->a, "if %s fails", name_of(r, side, sb_add_place, c->place[side])),
+		         what, answer_text(r->a, "%ju", c->shards[DIFF_OLD][t]),
+		         answer_text(r->a, "%ju", c->shards[DIFF_NEW][t]));
+}
+
+static void add_failure_rows(struct diff_rows *r, const struct failure_change *c)
+{
+	bool reads_like_writes = true;
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		reads_like_writes &= c->shards[side][TARGET_READS] == c->shards[side][TARGET_WRITES];
+	if (reads_like_writes) {
+		add_failure_row(r, c, TARGET_WRITES, "shards that stop");
+	} else {
+		add_failure_row(r, c, TARGET_WRITES, "shards without writes");
+		add_failure_row(r, c, TARGET_READS, "shards without reads");
+	}
+	add_failure_row(r, c, TARGET_DATA, "shards with data at risk");
+}
+
+/* ---- requirements and parameters ---- */
+
+static const char *clean_or(struct answer_form *a, const char *text, const char *otherwise)
+{
+	return text && *text ? answer_text(a, "{text %s}", text) : otherwise;
+}
+
+static void add_setting_rows(struct diff_rows *r, const struct setting_change *all, size_t n)
+{
+	ARRAY_EACH(c, all, n)
+		if (c->sense == r->sense && begin_row(r))
+			fill_row(r, clean_or(r->a, c->service, "the file"), clean_or(r->a, c->what, NOTHING),
+			         clean_or(r->a, c->at[DIFF_OLD], NOTHING),
+			         clean_or(r->a, c->at[DIFF_NEW], NOTHING));
+	end_topic(r);
+}
+
+static void fill_worse_or_better(const struct diff *d, unsigned sense, struct answer_form *a)
+{
+	struct diff_rows r = {d, a, sense, .n = 0};
+
+	answer_headings(a, sense == DIFF_WORSE ? "Worse" : "Better", "What", "Before", "Now");
+	add_service_tolerances(&r);
+	for (uint32_t s = 0; s < a->model->nservices; s++)
+		add_shard_rows(&r, s);
+	end_topic(&r);
+	VEC_EACH(c, &d->failures)
+		if (failure_matters(&r, c))
+			add_failure_rows(&r, c);
+	end_topic(&r);
+	add_setting_rows(&r, d->goals.at, d->goals.len);
+}
+
+/* ---- findings ---- */
+
+static void add_finding_row(struct diff_rows *r, const struct diag *finding, uint64_t times)
+{
+	if (!begin_row(r))
+		return;
+	if (times > 1)
+		answer_cell(r->a, TONE_STRONG, "%s %s, %ju times", severity_name(finding->severity),
+		            finding->code, times);
+	else
+		answer_cell(r->a, TONE_STRONG, "%s %s", severity_name(finding->severity), finding->code);
+	answer_cell(r->a, TONE_PLAIN, "%s", finding->message);
+}
+
+static void fill_findings(const struct diff *d, enum diff_side side, struct answer_form *a)
+{
+	struct diff_rows r = {.d = d, .a = a};
+
+	answer_headings(a, side == DIFF_NEW ? "New" : "Resolved", "Finding");
+	VEC_EACH(k, &d->finding_types[side])
+		add_finding_row(&r, k->first, k->count);
+	end_topic(&r);
+}
+
+void diff_answer_without_old(struct answer_form *a, const char *name, const char *is,
+                             const struct diag_list *diags)
+{
+	struct diff_rows r = {.a = a};
+
+	answer_headline(a, NULL, TONE_PLAIN, "{file %s} %s", name, is);
+	answer_headings(a, "Code", "Finding");
+	for (size_t i = 0; diags && i < diags->all.len; i++)
+		if (diags->all.at[i].severity != SEVERITY_NOTE)
+			add_finding_row(&r, &diags->all.at[i], 1);
+	end_topic(&r);
+}
+
+/* ---- replicas ---- */
+
+static void add_move_row(struct diff_rows *r, const struct replica_change *c)
+{
+	const bool is_in_both = c->place[DIFF_OLD] != NO_MATCH && c->place[DIFF_NEW] != NO_MATCH;
+	const char *role = role_info[c->role[DIFF_NEW]].name;
+
+	if (c->shard >= count_own_shards(r->a->model) || !begin_row(r))
+		return;
+	const char *shard = name_shards(r, (struct changed_shards){c->shard, 1});
+	if (is_in_both && c->role[DIFF_OLD] != c->role[DIFF_NEW])
+		fill_row(r, shard, answer_text(r->a, "role on {place %u}", c->place[DIFF_NEW]),
+		         role_info[c->role[DIFF_OLD]].name, role);
+	else
+		fill_row(r, shard, c->role[DIFF_NEW] == ROLE_VOTER ? "replica" : role,
+		         name_of(r, DIFF_OLD, sb_add_place, c->place[DIFF_OLD]),
+		         name_of(r, DIFF_NEW, sb_add_place, c->place[DIFF_NEW]));
+}
+
+static bool have_domains_in_common(const struct diff *d)
+{
+	for (domain_id i = 1; i < diff_model(d, DIFF_NEW)->ndomains; i++)
+		if (d->places[DIFF_NEW][i] != NO_MATCH)
+			return true;
+	return false;
+}
+
+/* Moves of shards that got weaker come first. */
+static void add_move_rows(struct diff_rows *r)
+{
+	if (r->d->moves.len && !have_domains_in_common(r->d)) {
+		answer_row(r->a);
+		answer_cell(r->a, TONE_PLAIN, "every replica has moved: the files have no domain in common");
+		return;
+	}
+	VEC_EACH(c, &r->d->moves)
+		if (r->d->shard_senses[c->shard] & DIFF_WORSE)
+			add_move_row(r, c);
+	VEC_EACH(c, &r->d->moves)
+		if (!(r->d->shard_senses[c->shard] & DIFF_WORSE))
+			add_move_row(r, c);
+	end_topic(r);
+}
+
+/* ---- services and domains ---- */
+
+static void add_rename_row(struct diff_rows *r, add_item_fn *add, const struct rename_pair *names)
+{
+	const char *now = name_of(r, DIFF_NEW, add, names->at[DIFF_NEW]);
+
+	if (begin_row(r))
+		fill_row(r, now, "name", name_of(r, DIFF_OLD, add, names->at[DIFF_OLD]), now);
+}
+
+static void add_rename_rows(struct diff_rows *r)
+{
+	const struct model *old = diff_model(r->d, DIFF_OLD);
+
+	VEC_EACH(s, &r->d->service_renames)
+		if (!old->services[s->at[DIFF_OLD]].implied)
+			add_rename_row(r, sb_add_name_of_service, s);
+	VEC_EACH(g, &r->d->shard_renames) {
+		const uint32_t was = g->at[DIFF_OLD];
+		const struct service *sv = &old->services[model_service_of(old, was)];
+		const char *name = name_in(old, old->shards[was].name);
+
+		if (!sv->implied && strcmp(name, name_in(old, sv->name)) != 0)
+			add_rename_row(r, sb_add_name_of_shard, g);
+	}
+	end_topic(r);
+}
+
+/* Adds a row for what only one file has. */
+static void fill_one_sided(struct diff_rows *r, enum diff_side side, const char *subject,
+                           const char *what, const char *value)
+{
+	if (side == DIFF_OLD)
+		fill_row(r, subject, what, value, NOTHING);
+	else
+		fill_row(r, subject, what, NOTHING, value);
+}
+
+static void add_service_rows(struct diff_rows *r, enum diff_side side)
+{
+	static const char *const whats[DIFF_SIDES][2] = {
+		[DIFF_OLD] = {"removed shards", "removed service"},
+		[DIFF_NEW] = {"new shards", "new service"},
+	};
+	const uint32_t nservices = count_own_services(diff_model(r->d, side));
+
+	for (uint32_t s = 0; s < nservices; s++)
+		if (r->d->shards_only[side][s] && begin_row(r))
+			fill_one_sided(r, side, name_of(r, side, sb_add_name_of_service, s),
+			               whats[side][r->d->services[side][s] == NO_MATCH],
+			               answer_text(r->a, "{count %ju|shard|shards}", r->d->shards_only[side][s]));
+	end_topic(r);
+}
+
+static const char *name_parent(struct diff_rows *r, enum diff_side side, domain_id d)
+{
+	const domain_id parent = diff_model(r->d, side)->domains[d].parent;
+
+	return parent == ROOT ? NOTHING : name_of(r, side, add_place_with_level, parent);
+}
+
+/* Adds a domain that has another name, or another parent. */
+static void add_domain_row(struct diff_rows *r, const struct rename_pair *d)
+{
+	const domain_id was = d->at[DIFF_OLD], is = d->at[DIFF_NEW];
+
+	if (strcmp(place_name(diff_model(r->d, DIFF_OLD), was), place_name(r->a->model, is)) != 0)
+		add_rename_row(r, sb_add_place, d);
+	else if (begin_row(r))
+		fill_row(r, name_of(r, DIFF_NEW, sb_add_place, is), "listed in",
+		         name_parent(r, DIFF_OLD, was), name_parent(r, DIFF_NEW, is));
+}
+
+static void add_domain_rows(struct diff_rows *r)
+{
+	static const char *const whats[DIFF_SIDES] = {"removed domains", "new domains"};
+
+	VEC_EACH(d, &r->d->renames)
+		add_domain_row(r, d);
+	end_topic(r);
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		CLEANUP(sb_release) struct strbuf names = {0};
+
+		if (!r->d->domains_only[side].len)
+			continue;
+		sb_add_list_of(&names, diff_model(r->d, side), r->d->domains_only[side].at,
+		               r->d->domains_only[side].len, NAMES_SHOWN, sb_add_place);
+		answer_row(r->a);
+		fill_one_sided(r, side, "topology", whats[side], sb_text(&names));
+	}
+}
+
+/* ---- the whole answer ---- */
+
+static bool have_services_in_common(const struct diff *d)
+{
+	for (uint32_t s = 0; s < diff_model(d, DIFF_NEW)->nservices; s++)
+		if (d->services[DIFF_NEW][s] != NO_MATCH)
+			return true;
+	return !diff_model(d, DIFF_NEW)->nservices || !diff_model(d, DIFF_OLD)->nservices;
+}
+
+static const char *choose_headline(const struct diff *d)
+{
+	if (!have_services_in_common(d))
+		return "{file %s} has no service in common with {file %s}";
+	if (d->senses & DIFF_WORSE && d->senses & DIFF_BETTER)
+		return "{file %s} is worse than {file %s}, but better in some respects";
+	if (d->senses & DIFF_WORSE)
+		return "{file %s} is worse than {file %s}";
+	if (d->senses & DIFF_BETTER)
+		return "{file %s} is better than {file %s}";
+	if (d->senses)
+		return "{file %s} is neither worse nor better than {file %s}";
+	return "{file %s} has no relevant differences from {file %s}";
+}
+
+void diff_answer_fill(const struct diff *d, bool is_verbose, struct diff_answer *ret)
+{
+	struct answer_form *parts = ret->parts;
+	struct diff_rows changes = {.d = d, .a = &parts[DIFF_PART_CHANGED]};
+
+	ARRAY_EACH(part, parts, DIFF_PARTS)
+		*part = (struct answer_form){.model = diff_model(d, DIFF_NEW), .is_verbose = is_verbose};
+	answer_headline(&parts[DIFF_PART_HEADLINE], NULL, TONE_PLAIN, choose_headline(d),
+	                d->files[DIFF_NEW].name, d->files[DIFF_OLD].name);
+	if (d->undecided)
+		answer_line(&parts[DIFF_PART_HEADLINE], LABEL_NOT_CHECKED,
+		            "some failures, because the search limit was reached");
+	answer_headings(changes.a, "Changed", "What", "Before", "Now");
+	if (have_services_in_common(d)) {
+		fill_worse_or_better(d, DIFF_WORSE, &parts[DIFF_PART_WORSE]);
+		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
+		fill_worse_or_better(d, DIFF_BETTER, &parts[DIFF_PART_BETTER]);
+		fill_findings(d, DIFF_OLD, &parts[DIFF_PART_RESOLVED]);
+		add_move_rows(&changes);
+		add_setting_rows(&changes, d->parameters.at, d->parameters.len);
+	} else if (d->senses & DIFF_WORSE) {
+		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
+	}
+	add_rename_rows(&changes);
+	add_service_rows(&changes, DIFF_NEW);
+	add_service_rows(&changes, DIFF_OLD);
+	add_domain_rows(&changes);
+	answer_add_guesses(changes.a);
+}
+
+void diff_answer_release(struct diff_answer *a)
+{
+	ARRAY_EACH(part, a->parts, DIFF_PARTS)
+		answer_release(part);
+}

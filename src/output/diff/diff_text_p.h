@@ -1,0 +1,21 @@
+/* diff_text - a comparison as a headline and tables, for text and Markdown */
+#ifndef OUTPUT_DIFF_DIFF_TEXT_P_H
+#define OUTPUT_DIFF_DIFF_TEXT_P_H
+
+#include "analysis/diff/diff.h"
+#include "output/document/document.h"
+
+enum diff_part {
+	DIFF_PART_HEADLINE, DIFF_PART_WORSE, DIFF_PART_NEW_FINDINGS, DIFF_PART_BETTER,
+	DIFF_PART_RESOLVED, DIFF_PART_CHANGED, DIFF_PARTS
+};
+/* All parts but the first have a table, which may be empty. The last one says what is assumed. */
+struct diff_answer { struct answer_form parts[DIFF_PARTS]; };
+
+void diff_answer_fill(const struct diff *d, bool is_verbose, struct diff_answer *ret);
+void diff_answer_release(struct diff_answer *a);
+/* See diff_markdown_without_old(). */
+void diff_answer_without_old(struct answer_form *a, const char *name, const char *is,
+                             const struct diag_list *diags);
+
+#endif

@@ -1,0 +1,281 @@
+/* latency_text - how long the requests of each service wait for the network, and for whom */
+#include <inttypes.h>
+
+#include "output/design_text_p.h"
+#include "output/document/document_columns.h"
+#include "output/output_p.h"
+#include "output/words/unknown_lines.h"
+#include "output/words/why_words.h"
+
+#define CHANGES_EXPLAINED 5
+
+struct service_latency {
+	uint32_t service;
+	struct latency_summary now[REQUESTS], before[REQUESTS]; /* equal without --after */
+};
+typedef VEC(struct service_latency) latency_list;
+
+static bool has_stopped_shards(const struct service_latency *s)
+{
+	return s->now[REQUEST_WRITE].timed < s->now[REQUEST_WRITE].shards;
+}
+
+static int slowest_first(const void *x, const void *y)
+{
+	const struct service_latency *a = x, *b = y;
+
+	return order_by(ORDER(has_stopped_shards(b), has_stopped_shards(a)),
+	                ORDER(b->now[REQUEST_WRITE].worst, a->now[REQUEST_WRITE].worst));
+}
+
+/* Services that replicate nothing are only listed if there is something to say about them. */
+static void list_latencies(const struct latency_report *r, latency_list *ret, named_ids *ret_others)
+{
+	for (uint32_t i = 0; i < r->model->nservices; i++) {
+		const struct service *sv = &r->model->services[i];
+		struct service_latency s = {.service = i};
+
+		if (is_part_of_service(sv) || sv->sem.copies.n || !sv->nshards)
+			continue;
+		for (enum request_kind kind = 0; kind < REQUESTS; kind++) {
+			latency_summarize(sv, r->now, kind, &s.now[kind]);
+			latency_summarize(sv, r->before ? r->before : r->now, kind, &s.before[kind]);
+		}
+		if (sv->sem.min_fragments || s.now[REQUEST_WRITE].worst || r->look.is_verbose)
+			vec_push(ret, s);
+		else
+			vec_push(ret_others, i);
+	}
+	vec_sort(ret, slowest_first);
+}
+
+/* ---- the table ---- */
+
+static void add_time_cell(struct answer_form *a, duration now, duration before)
+{
+	if (now == DURATION_NONE)
+		answer_cell(a, TONE_BAD, "stopped");
+	else if (now == before || before == DURATION_NONE)
+		answer_cell(a, TONE_PLAIN, "{time %jd}", now);
+	else
+		answer_cell(a, now > before ? TONE_WARNING : TONE_PLAIN, "{time %jd}, was {time %jd}", now,
+		            before);
+}
+
+/* Adds what the median hides. */
+static void add_outliers(struct answer_form *a, const struct latency_report *r,
+                         const struct service_latency *s, enum request_kind kind)
+{
+	const struct latency_summary *now = &s->now[kind];
+	const char *name = design_service_name(a, s->service);
+
+	if (!now->timed)
+		return;
+	const duration farthest = r->now[now->worst_shard].of[kind].farthest;
+
+	if (now->timed < now->shards)
+		answer_line(a, LABEL_DOWN_ALREADY, "%ss in %u of %u shards of %s", request_names[kind],
+		            now->shards - now->timed, now->shards, name);
+	if (now->worst != now->median)
+		answer_line(a, LABEL_SLOWER, "%ss of {whose %u} take {time %jd}", request_names[kind],
+		            now->worst_shard, now->worst);
+	if (farthest > now->worst)
+		answer_line(a, LABEL_SLOWER,
+		            "%ss of %s take {time %jd} for clients at its farthest replica",
+		            request_names[kind], name, farthest);
+	if (now->worst != now->median)
+		answer_line(a, LABEL_TERMS, "a service's row is about its median shard");
+}
+
+static void add_path_cells(struct answer_form *a, const struct latency_report *r,
+                           const struct rtts *rtts, const struct service_latency *s)
+{
+	if (!s->now[REQUEST_WRITE].timed) {
+		answer_cell(a, TONE_FAINT, "-");
+		return;
+	}
+	const struct timed_write w = find_timed_write(r->model, rtts, r->now, s->service,
+	                                              s->now[REQUEST_WRITE].median);
+	const char *trip = name_round_trip(a, &w);
+
+	answer_cell(a, TONE_PLAIN, "%s", name_awaited_copies(&w));
+	if (!r->before)
+		answer_cell(a, TONE_PLAIN, "%s", trip ? trip : "-");
+	add_latency_origin(a, &w);
+}
+
+static void add_latency_table(struct answer_form *a, const struct latency_report *r,
+                              const struct rtts *rtts, const latency_list *all)
+{
+	const size_t shown = answer_limit(a, all->len, SERVICES_IN_TABLE);
+
+	answer_column(a, COLUMN_OF_WORDS, "Service");
+	answer_column(a, COLUMN_OF_AMOUNTS, "Write");
+	answer_column(a, COLUMN_OF_AMOUNTS, "Read");
+	answer_column(a, COLUMN_OF_WORDS, "A write waits for");
+	if (!r->before) /* otherwise, lines compare the paths */
+		answer_column(a, COLUMN_OF_WORDS, "Round trip");
+	ARRAY_EACH(s, all->at, shown) {
+		begin_design_row(a, s->service);
+		for (enum request_kind kind = 0; kind < REQUESTS; kind++) {
+			add_time_cell(a, s->now[kind].median, s->before[kind].median);
+			add_outliers(a, r, s, kind);
+		}
+		add_path_cells(a, r, rtts, s);
+	}
+	answer_add_rest(a, all->len - shown, "service", "services");
+}
+
+/* ---- what --after has changed ---- */
+
+/* Returns the first shard that has stopped, else the one that changed the most, or NO_SHARD. */
+static uint32_t find_most_changed(const struct latency_report *r, const struct service *sv)
+{
+	uint32_t found = NO_SHARD;
+	duration most = 0;
+
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		const duration now = r->now[g].of[REQUEST_WRITE].time;
+		const duration before = r->before ? r->before[g].of[REQUEST_WRITE].time : now;
+
+		if (now == DURATION_NONE)
+			return g;
+		if (before != DURATION_NONE && imaxabs(now - before) > most) {
+			most = imaxabs(now - before);
+			found = g;
+		}
+	}
+	return found;
+}
+
+static void add_path_detail(struct answer_form *a, const char *when, const struct timed_write *w)
+{
+	const domain_id *places = shard_places(w->model, w->shard);
+	const char *trip = name_round_trip(a, w);
+
+	if (!trip) {
+		answer_detail(a, "%s: waits for %s", when, name_awaited_copies(w));
+		return;
+	}
+	answer_detail(a, "%s: %s {place %u} waits for {place %u} (%s)", when,
+	              shard_semantics(w->model, w->shard)->has_leader ? "leader" : "member",
+	              places[w->latency.from], places[w->latency.by], trip);
+}
+
+static void explain_change(struct answer_form *a, const struct latency_report *r,
+                           const struct rtts *rtts, uint32_t shard)
+{
+	const struct timed_write now = {r->model, rtts, shard, r->now[shard].of[REQUEST_WRITE]};
+	const struct slower slower = find_slower_shard(r->state, rtts, shard);
+	struct shard_why why = {.replicas = NULL};
+
+	state_why(r->state, shard, &why);
+	if (slower.why != SLOWER_NOT)
+		answer_line(a, LABEL_WHY, "{whose %u}: {domain %u} is slow, which adds {time %jd}", shard,
+		            slower.of, slower.longer);
+	else
+		answer_line(a, LABEL_WHY, "{whose %u}: %s", shard, TEXT(&a->arena, why_write, &why));
+	if (now.latency.time == DURATION_NONE)
+		return;
+	const struct timed_write before = {r->model_before, rtts, shard,
+	                                   r->before[shard].of[REQUEST_WRITE]};
+
+	if (slower.why == SLOWER_NOT || slower.why == SLOWER_INSTEAD) {
+		add_path_detail(a, "before", &before);
+		add_path_detail(a, "now", &now);
+	}
+}
+
+static void explain_changes(struct answer_form *a, const struct latency_report *r,
+                            const struct rtts *rtts, const latency_list *all)
+{
+	size_t shown = 0;
+
+	VEC_EACH(s, all) {
+		const uint32_t shard = find_most_changed(r, &r->model->services[s->service]);
+
+		if (shard == NO_SHARD)
+			continue;
+		if (shown++ == CHANGES_EXPLAINED && !a->is_verbose) {
+			answer_line(a, LABEL_MORE, "--verbose explains the other services");
+			return;
+		}
+		explain_change(a, r, rtts, shard);
+	}
+}
+
+/* ---- the headline ---- */
+
+/* Returns the shard whose writes have slowed down the most, or NO_SHARD. */
+static uint32_t find_most_slowed(const struct latency_report *r, const latency_list *all)
+{
+	uint32_t found = NO_SHARD;
+	duration most = 0;
+
+	VEC_EACH(s, all) {
+		const struct service *sv = &r->model->services[s->service];
+
+		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+			const duration before = r->before[g].of[REQUEST_WRITE].time;
+			const duration longer = r->now[g].of[REQUEST_WRITE].time - before;
+
+			if (before != DURATION_NONE && longer > most) {
+				most = longer;
+				found = g;
+			}
+		}
+	}
+	return found;
+}
+
+static void add_latency_headline(struct answer_form *a, const struct latency_report *r,
+                                 const latency_list *all)
+{
+	const uint32_t slowed = r->before ? find_most_slowed(r, all) : NO_SHARD;
+	const duration worst = all->len ? all->at->now[REQUEST_WRITE].worst : 0;
+	CLEANUP(vec_release) named_ids stopped = {0}, slowest = {0};
+
+	VEC_EACH(s, all)
+		if (has_stopped_shards(s))
+			vec_push(&stopped, s->service);
+		else if (s->now[REQUEST_WRITE].worst == worst)
+			vec_push(&slowest, s->service);
+	if (stopped.len)
+		answer_headline(a, "outage", TONE_BAD, "writes stop in %s.",
+		                design_service_names(a, &stopped));
+	else if (slowed != NO_SHARD)
+		answer_headline(
+			a, "slower", TONE_WARNING, "writes of %s take up to {time %jd} instead of {time %jd}.",
+			design_service_name(a, model_service_of(a->model, slowed)),
+			r->now[slowed].of[REQUEST_WRITE].time, r->before[slowed].of[REQUEST_WRITE].time);
+	else if (worst)
+		answer_headline(a, r->before ? "not slower" : "latency", TONE_STRONG,
+		                "replication adds at most {time %jd} to a write, in %s.", worst,
+		                answer_list(a, slowest.at, slowest.len, 1, sb_add_row_name));
+	else if (count_unknown_placements(a->model))
+		answer_headline(a, "unknown", TONE_WARNING, "can't tell how long writes take.");
+	else
+		answer_headline(a, "latency", TONE_STRONG, "no write waits for the network.");
+}
+
+void print_latency_answer(FILE *out, const struct latency_report *r)
+{
+	CLEANUP(answer_release) struct answer_form a = answer_for(r->model, r->look);
+	CLEANUP(vec_release) latency_list all = {0};
+	CLEANUP(vec_release) named_ids others = {0};
+	struct rtts *rtts = rtts_new(r->model, r->state);
+
+	list_latencies(r, &all, &others);
+	answer_add_guesses(&a);
+	add_latency_headline(&a, r, &all);
+	add_latency_table(&a, r, rtts, &all);
+	explain_changes(&a, r, rtts, &all);
+	rtts_free(rtts);
+	answer_add_unknown_placements(&a);
+	if (others.len)
+		answer_line(&a, LABEL_NO_EFFECT, "nothing is replicated in %s",
+		            answer_list(&a, others.at, others.len, 2, sb_add_row_name));
+	if (all.len)
+		answer_line(&a, LABEL_NOT_CHECKED, "the time for clients, processing and dependencies");
+	answer_print(out, &a, r->look);
+}

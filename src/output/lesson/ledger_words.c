@@ -1,0 +1,84 @@
+/* ledger_words - the writes of a lesson, and what has become of them. */
+#include "output/lesson/ledger_words.h"
+
+#include "output/words/phrases.h"
+
+enum tone sb_add_last_write(struct strbuf *sb, const struct shard_ledger *sl, domain_id place)
+{
+	const replica_set replica = ledger_replica_at(sl, place);
+	const struct ledger_write *last = ledger_last_write(sl, replica);
+	bool is_behind = false;
+
+	if (!last)
+		return TONE_FAINT;
+	sb_addf(sb, "#%u", last->number);
+	VEC_EACH(w, &sl->writes) {
+		if (w->number == last->number && w->side && (w->holders & replica))
+			sb_addc(sb, w->side);
+		is_behind |= w->number > last->number && w->holders;
+	}
+	if (last->fate == WRITE_LOST)
+		return TONE_LOSS;
+	return is_behind ? TONE_WARNING : TONE_STRONG;
+}
+
+/* Some of the writes of a shard. */
+struct write_list {
+	uint32_t n;
+	domain_id only_on; /* if that is the same for all */
+};
+
+/* Adds "#12, #13a": the writes with this fate, from the number `first` on. */
+static struct write_list add_writes(struct strbuf *sb, const struct shard_ledger *sl,
+                                    enum write_fate fate, uint32_t first)
+{
+	struct write_list list = {0};
+
+	VEC_EACH(w, &sl->writes) {
+		if (w->fate != fate || w->number < first)
+			continue;
+		sb_addf(sb, "%s#%u%.1s", list.n ? ", " : "", w->number, (char[]){w->side, '\0'});
+		list.only_on = !list.n || list.only_on == w->only_on ? w->only_on : NO_DOMAIN;
+		list.n++;
+	}
+	return list;
+}
+
+/* Returns false if no write has this fate. `reason` comes before the name of the only copy. */
+static bool add_missing(struct strbuf *sb, const struct model *m, const struct shard_ledger *sl,
+                        enum write_fate fate, const char *reason)
+{
+	const char *word = fate == WRITE_LOST ? "LOST" : "offline";
+
+	if (sl->writes.at[0].fate == fate) {
+		sb_addf(sb, "all data %s", word);
+		return true;
+	}
+	const struct write_list list = add_writes(sb, sl, fate, FIRST_WRITE);
+
+	if (list.n)
+		sb_addf(sb, " %s", word);
+	if (list.n && reason && list.only_on != NO_DOMAIN)
+		sb_add_phrase(sb, m, ": {text %s} {place %u}", reason, list.only_on);
+	return list.n > 0;
+}
+
+enum tone sb_add_write_news(struct strbuf *sb, const struct model *m, const struct shard_ledger *sl,
+                            bool is_brief)
+{
+	const struct ledger_write *last = &sl->writes.at[sl->writes.len - 1];
+
+	if (add_missing(sb, m, sl, WRITE_LOST, is_brief ? NULL : "reached only"))
+		return TONE_LOSS;
+	if (add_missing(sb, m, sl, WRITE_OFFLINE, is_brief ? NULL : "only on"))
+		return TONE_WARNING;
+	if (last->number == FIRST_WRITE)
+		return TONE_PLAIN;
+	add_writes(sb, sl, last->fate, last->number);
+	if (last->fate == WRITE_REFUSED) {
+		sb_add(sb, " refused");
+		return TONE_WARNING;
+	}
+	sb_add(sb, " confirmed");
+	return last->side && sl->nsides > 1 ? TONE_BAD : TONE_PLAIN;
+}

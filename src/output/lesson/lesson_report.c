@@ -1,0 +1,153 @@
+/* lesson_report - prints a lesson as a page, with the answers to its questions */
+#include "output/lesson/lesson_report.h"
+
+#include <string.h>
+
+#include "advice/recovery/recovery.h"
+#include "base/prose.h"
+#include "base/text.h"
+#include "output/lesson/ledger_words.h"
+#include "output/lesson/question_words.h"
+#include "output/words/outcome_text.h"
+#include "output/words/phrases.h"
+
+enum { WIDTH = 80, ANSWER_INDENT = 10 };
+
+static void print_filled(FILE *out, const char *before, const char *text)
+{
+	CLEANUP(sb_release) struct strbuf line = {0}, clean = {0};
+
+	sb_add(&line, before);
+	sb_add_clean(&clean, text, strlen(text));
+	sb_add_filled(&line, sb_text(&clean), clean.len, strlen(before), WIDTH);
+	fprintf(out, "%s\n", sb_text(&line));
+}
+
+static void print_answers(FILE *out, const struct state *s, struct slide_question question)
+{
+	const struct model *m = engine_model(state_engine(s));
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	sb_add_slide_question(&text, m, question);
+	print_filled(out, "      ", sb_text(&text));
+	for (uint32_t service = 0; service < m->nservices; service++) {
+		if (!is_asked_about(m, service))
+			continue;
+		sb_clear(&text);
+		sb_add_phrase(&text, m, "{service %u}: ", service);
+		sb_add_expected(&text, s, service, question.topic, expect_answer(s, service, question));
+		print_filled(out, "          ", sb_text(&text));
+	}
+}
+
+static void print_piece(void *out, enum tone tone, const char *text, size_t len)
+{
+	(void)tone;
+	fwrite(text, 1, len, out);
+}
+
+static void print_end_of_line(void *out)
+{
+	fputc('\n', out);
+}
+
+static void print_section(FILE *out, const char *heading, struct answer_form *a)
+{
+	print_filled(out, "      ", heading);
+	answer_lay_out(a, &(struct answer_output){
+		.put = print_piece, .end_line = print_end_of_line, .context = out, .width = WIDTH,
+		.indent = ANSWER_INDENT, .is_dense = true});
+}
+
+static void print_reasons(FILE *out, const struct state *s)
+{
+	CLEANUP(answer_release) struct answer_form a = {.model = engine_model(state_engine(s))};
+	CLEANUP(outcome_table_release) struct outcome_table t;
+
+	outcome_table_init(&t, &(struct outcome_source){.state = s});
+	answer_add_outcome_rows(&a, &t, TENSE_NOW, DETAIL_DECISIVE);
+	answer_add_causes(&a, &t, DETAIL_DECISIVE);
+	print_section(out, "Why?", &a);
+}
+
+static void print_plan(FILE *out, const struct state *s)
+{
+	CLEANUP(answer_release) struct answer_form a = {.model = engine_model(state_engine(s))};
+	CLEANUP(recovery_plan_release) struct recovery_plan plan;
+
+	plan_recovery(s, &plan);
+	answer_plan_of_slide(&a, s, &plan);
+	const char *headline = a.headline;
+
+	a.headline = NULL;
+	print_section(out, headline, &a);
+}
+
+/* Prints "db: e1 #12, w1 #11 (#12 confirmed)". */
+static void print_writes(FILE *out, const struct model *m, const struct shard_ledger *sl)
+{
+	CLEANUP(sb_release) struct strbuf text = {0}, news = {0};
+
+	sb_add_phrase(&text, m, "{service %u}: ", model_service_of(m, sl->shard));
+	ARRAY_EACH(place, sl->places, sl->nreplicas) {
+		CLEANUP(sb_release) struct strbuf write = {0};
+
+		sb_add_last_write(&write, sl, *place);
+		sb_add_phrase(&text, m, "%s{place %u} {text %s}", place > sl->places ? ", " : "", *place,
+		              write.len ? sb_text(&write) : "none");
+	}
+	sb_add_write_news(&news, m, sl, true);
+	if (news.len)
+		sb_addf(&text, " (%s)", sb_text(&news));
+	print_filled(out, "          ", sb_text(&text));
+}
+
+static void print_slide(FILE *out, struct ledger *ledger, uint32_t number)
+{
+	const struct state *s = ledger->state;
+	const struct model *m = engine_model(state_first_engine(s));
+	const struct lesson_step *slide = &m->lesson[number];
+	struct questions questions = questions_of_slide(slide);
+	char before[16];
+
+	snprintf(before, sizeof(before), "%3u   ", number + 1);
+	if (slide->say)
+		print_filled(out, before, slide->say);
+	if (slide->nsteps) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		sb_add_sequence(&text, m, slide->steps, slide->nsteps);
+		print_filled(out, slide->say ? "      " : before, sb_text(&text));
+	}
+	ledger_open_slide(ledger, slide);
+	ledger_finish_slide(ledger, slide);
+	ARRAY_EACH(question, questions.at, questions.n)
+		print_answers(out, s, *question);
+	if (ledger->shards.len && ledger->last_number > FIRST_WRITE) {
+		fputs("      Last writes:\n", out);
+		VEC_EACH(sl, &ledger->shards)
+			print_writes(out, m, sl);
+	}
+	if (slide->act == LESSON_ASK)
+		print_reasons(out, s);
+	if (slide->shows_plan)
+		print_plan(out, s);
+	if (slide->explain)
+		print_filled(out, "      ", slide->explain);
+}
+
+void lesson_page(FILE *out, struct engine *e)
+{
+	const struct model *m = engine_model(e);
+	CLEANUP(ledger_release) struct ledger ledger;
+
+	ledger_begin(&ledger, e);
+	if (*m->title)
+		print_filled(out, "", m->title);
+	if (m->about && *m->about)
+		print_filled(out, "", m->about);
+	for (uint32_t i = 0; i < m->nlesson; i++) {
+		fprintf(out, "\n");
+		print_slide(out, &ledger, i);
+	}
+}

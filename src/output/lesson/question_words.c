@@ -1,0 +1,175 @@
+/* question_words - the texts of the questions of a lesson. */
+#include "output/lesson/question_words.h"
+
+#include "output/words/phrases.h"
+#include "output/words/recovery_words.h"
+#include "output/words/rough_time.h"
+
+#define USER_WAITS { \
+	{"< 50 ms", "the request stays nearby"}, \
+	{"< 150 ms", "a round trip across an ocean"}, \
+	{"< 250 ms", "a round trip halfway around the world"}, \
+	{"longer", "several long round trips, or no answer"}}
+
+/* A question about clients ends with their domain. */
+static const struct topic_words {
+	const char *question, *heading;
+	struct choice_words choices[MAX_CHOICES];
+} topics[QUESTION_TOPICS] = {
+	[TOPIC_RUNS] = {"Does it run", "Runs", {
+		[RUNS_FULLY] = {"yes", "writes and reads work, maybe after a pause"},
+		[RUNS_PARTLY] = {"partly", "some requests work, such as reads"},
+		[RUNS_NOT] = {"no", "neither writes nor reads work"}}},
+	[TOPIC_DATA] = {"Is data lost", "Data lost", {
+		[LOSS_NONE] = {"no", "every confirmed write is safe"},
+		[LOSS_POSSIBLE] = {"maybe", "it depends on what comes back"},
+		[LOSS_CERTAIN] = {"yes", "confirmed writes are gone for good"}}},
+	[TOPIC_SPARE] = {"Can it lose one more replica", "Spare left", {
+		[CHOICE_YES] = {"yes", "it runs, whichever replica fails next"},
+		[CHOICE_NO] = {"no", "one more failure stops it, or it has stopped"}}},
+	[TOPIC_SIDES] = {"How many sides accept writes", "Sides that write", {
+		[WRITERS_ONE] = {"one", "the others stop writing"},
+		[WRITERS_SEVERAL] = {"both", "their data diverges: a split brain"},
+		[WRITERS_NONE] = {"none", "nobody can write"}}},
+	[TOPIC_RPO] = {"How much data can be lost", "Data loss", {
+		{"none", "every confirmed write is safe"},
+		{"< 1 min", "the writes of the last seconds"},
+		{"1-60 min", "the writes of the last minutes"},
+		{"more", "hours of writes, or everything"}}},
+	[TOPIC_RTO] = {"How long is the outage", "Outage", {
+		{"none", "not even a pause"},
+		{"< 1 min", "some seconds"},
+		{"1-5 min", "one to five minutes"},
+		{"5-60 min", "five minutes to an hour"},
+		{"longer", "hours, or until the failure is repaired"}}},
+	[TOPIC_LATENCY] = {"How long does a write wait for the network", "Write latency", {
+		{"< 1 ms", "it stays in one building"},
+		{"1-10 ms", "it waits for a site nearby"},
+		{"10-50 ms", "it waits for another region"},
+		{"longer", "it waits for another continent"}}},
+	[TOPIC_COST] = {"What does the traffic between replicas cost per month", "Traffic per month", {
+		{"< 100", "in the currency of the file"},
+		{"< 1000", "hundreds"},
+		{"< 10000", "thousands"},
+		{"more", "tens of thousands, or more"}}},
+	[TOPIC_WRITE_TIME] = {"How long is a write from ", "A write from ", USER_WAITS},
+	[TOPIC_READ_TIME] = {"How long is a read from ", "A read from ", USER_WAITS},
+	[TOPIC_WRITES] = {"Can clients write in ", "Writes in ", {
+		[CHOICE_YES] = {"yes", "their writes are confirmed"},
+		[CHOICE_NO] = {"no", "their writes fail"}}},
+	[TOPIC_READS] = {"Can clients read in ", "Reads in ", {
+		[READS_CURRENT] = {"yes", "they see every confirmed write"},
+		[READS_STALE] = {"stale", "they get an answer, but it may be outdated"},
+		[READS_FAIL] = {"no", "their reads fail"}}},
+};
+
+struct questions questions_of_slide(const struct lesson_step *slide)
+{
+	static const struct questions usual = {
+		.at = {{TOPIC_RUNS, NO_DOMAIN}, {TOPIC_DATA, NO_DOMAIN}}, .n = 2};
+	struct questions own = {0};
+
+	ARRAY_EACH(q, slide->questions, slide->nquestions)
+		own.at[own.n++] = *q;
+	return own.n || slide->act != LESSON_ASK ? own : usual;
+}
+
+static void add_with_clients(struct strbuf *sb, const struct model *m, const char *text,
+                             domain_id clients)
+{
+	sb_add(sb, text);
+	if (clients != NO_DOMAIN)
+		sb_add_phrase(sb, m, "{place %u}", clients);
+}
+
+void sb_add_slide_question(struct strbuf *sb, const struct model *m, struct slide_question q)
+{
+	add_with_clients(sb, m, topics[q.topic].question, q.clients);
+	sb_addc(sb, '?');
+}
+
+void sb_add_slide_question_heading(struct strbuf *sb, const struct model *m,
+                                   struct slide_question q)
+{
+	add_with_clients(sb, m, topics[q.topic].heading, q.clients);
+}
+
+unsigned count_choices(enum question_topic topic)
+{
+	unsigned n = 0;
+
+	while (n < MAX_CHOICES && topics[topic].choices[n].word)
+		n++;
+	return n;
+}
+
+const struct choice_words *words_of_choice(enum question_topic topic, unsigned choice)
+{
+	return &topics[topic].choices[choice];
+}
+
+/* ---- answers ---- */
+
+static bool is_read_only(const struct state *s, uint32_t service)
+{
+	struct summary sum;
+
+	state_service_summary(s, service, &sum);
+	return sum.writes[ANSWER_NO] == sum.shards && !sum.reads[ANSWER_NO];
+}
+
+static bool has_lost_all(const struct state *s, uint32_t service)
+{
+	struct summary sum;
+
+	state_service_summary(s, service, &sum);
+	return sum.data[DATA_LOST] > 0;
+}
+
+/* A rounded time stays within the range of the right choice. */
+static void add_expected_time(struct strbuf *sb, const struct model *m, enum question_topic topic,
+                              struct expected is)
+{
+	const duration next_choice = time_limits(topic)[is.choice];
+
+	if (topic == TOPIC_RTO)
+		sb_add_about_time(sb, m, is.time, next_choice - 1);
+	else
+		sb_add_phrase(sb, NULL, topic == TOPIC_RPO ? "{exact %jd}" : "{time %jd}", is.time);
+}
+
+void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
+                     enum question_topic topic, struct expected is)
+{
+	if (is.choice == NO_CHOICE)
+		sb_add(sb, "unknown");
+	else if (topic == TOPIC_RUNS && is.choice == RUNS_PARTLY && is_read_only(s, service))
+		sb_add(sb, "partly: reads only");
+	else if (topic == TOPIC_COST)
+		sb_add_phrase(sb, engine_model(state_engine(s)), "{money %f}", is.price);
+	else if (!time_limits(topic) || !is.time)
+		sb_add(sb, words_of_choice(topic, is.choice)->word);
+	else if (is.time != DURATION_NONE)
+		add_expected_time(sb, engine_model(state_engine(s)), topic, is);
+	else if (topic == TOPIC_RPO)
+		sb_add(sb, has_lost_all(s, service) ? "everything" : "all since the cut");
+	else
+		sb_add(sb, topic == TOPIC_RTO ? "until repaired" : "no answer");
+}
+
+static bool is_for_class(enum answer_label label)
+{
+	return label == LABEL_GONE || label == LABEL_STAYS_DOWN || label == LABEL_MISSED ||
+	       label == LABEL_NEVER || label == LABEL_FIRST;
+}
+
+void answer_plan_of_slide(struct answer_form *a, const struct state *s,
+                          const struct recovery_plan *plan)
+{
+	if (!plan->nstopped) {
+		answer_headline(a, NULL, TONE_PLAIN, "Nothing has stopped, so no plan is needed.");
+		return;
+	}
+	answer_recovery_plan(a, s, plan);
+	VEC_KEEP(line, &a->lines, is_for_class(line->label));
+}

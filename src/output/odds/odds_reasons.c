@@ -1,0 +1,123 @@
+/* odds_reasons - how failures cause the downtime in `odds`, and where their rates come from */
+#include "output/odds/odds_reasons_p.h"
+
+#include <string.h>
+
+#include "analysis/odds/failover_time.h"
+#include "output/design_text_p.h"
+
+/* ---- rates ---- */
+
+static const char *name_interval(struct answer_form *a, duration time)
+{
+	const double seconds = (double)time / 1e6, years = seconds / SECONDS_A_YEAR;
+
+	if (years < 0.99)
+		return rough_seconds(a, seconds);
+	if (years < 1.05)
+		return "year";
+	return arena_printf(&a->arena, years < 10 ? "%.2g years" : "%.0f years", years);
+}
+
+static void add_rate(struct answer_form *a, const char *who, const struct attributes *rate)
+{
+	if (rate->down > 0)
+		answer_line(a, LABEL_SOURCE, "'down' in the file: %s is down for %s a year", who,
+		            rough_seconds(a, rate->down * SECONDS_A_YEAR));
+	else if (rate->down < 0 && rate->mtbf > 0 && rate->mttr > 0)
+		answer_line(a, LABEL_SOURCE, "'mtbf' and 'mttr': %s fails every %s, for {time %jd}", who,
+		            name_interval(a, rate->mtbf), rate->mttr);
+}
+
+void add_rates_of_levels(struct answer_form *a)
+{
+	for (uint32_t level = 1; level <= a->model->nlevels; level++)
+		add_rate(a, answer_text(a, "each {kind %u}", level), &a->model->level_attributes[level]);
+}
+
+/* Adds the rate of a place, unless it is that of its level. */
+static void add_own_rate(struct answer_form *a, place_id p)
+{
+	const struct model *m = a->model;
+	const struct attributes own = place_attributes(m, p);
+
+	if (p != ROOT && p < m->ndomains) {
+		const struct attributes *usual = &m->level_attributes[m->domains[p].level];
+
+		if (!ORDER(own.down, usual->down) && own.mtbf == usual->mtbf && own.mttr == usual->mttr)
+			return;
+	}
+	add_rate(a, answer_text(a, "{domain %u}", p), &own);
+}
+
+/* ---- failures ---- */
+
+static struct outcome try_failures(const struct odds_subject *s, const struct cut_set *set)
+{
+	state_follow(s->start, &s->service, 1);
+	state_step_on(s->start, VERB_KILL, set->domains, set->size);
+	const struct outcome o = *state_outcome(s->start, s->shard);
+
+	state_undo(s->start);
+	state_follow(s->start, NULL, 0);
+	return o;
+}
+
+static bool is_broken_by(const struct odds_subject *s, const struct cut_set *set)
+{
+	if (!set->size)
+		return false;
+	const struct outcome o = try_failures(s, set);
+
+	return !target_holds(s->target, &o);
+}
+
+static struct cut_set without_needless(const struct odds_subject *s, struct cut_set set)
+{
+	for (size_t i = set.size; i-- > 0;) {
+		struct cut_set fewer = set;
+
+		fewer.size--;
+		memcpy(fewer.domains + i, set.domains + i + 1, (fewer.size - i) * sizeof(place_id));
+		if (is_broken_by(s, &fewer))
+			set = fewer;
+	}
+	return set;
+}
+
+struct cut_set find_overlap(const struct odds_subject *s, const struct importance *causes, size_t n)
+{
+	struct cut_set set = {.size = 0};
+
+	for (size_t i = 0; i < n && set.size < CUTS_MAX_SIZE; i++)
+		if (!breaks_alone(&causes[i]))
+			set.domains[set.size++] = causes[i].place;
+	return is_broken_by(s, &set) ? without_needless(s, set) : (struct cut_set){.size = 0};
+}
+
+void explain_outage(struct answer_form *a, const struct odds_subject *s, const struct cut_set *set)
+{
+	const char *shard = str_text(a->model->strings, a->model->shards[s->shard].name);
+	const struct cuts_report question = {
+		.target = s->target, .service = s->service, .shard = shard};
+
+	ARRAY_EACH(place, set->domains, set->size)
+		add_own_rate(a, *place);
+	if (!set->size || *set->domains == ROOT)
+		return;
+	answer_row(a);
+	answer_cell(a, TONE_STRONG, "%s", design_service_name(a, s->service));
+	answer_cell(a, TONE_PLAIN, "%s", TEXT(&a->arena, add_cut_members, a->model, set));
+	answer_cell(a, TONE_PLAIN, "%s", explain_cut(a, s->start, &question, s->service, set));
+}
+
+void explain_failover(struct answer_form *a, const struct odds_subject *s, place_id failed)
+{
+	const struct outcome o = try_failures(s, &(struct cut_set){{failed}, 1});
+
+	add_own_rate(a, failed);
+	answer_row(a);
+	answer_cell(a, TONE_STRONG, "%s", design_service_name(a, s->service));
+	answer_cell(a, TONE_PLAIN, "{domain %u}", failed);
+	answer_cell(a, TONE_PLAIN, "pauses: %s", explain_recovery_time(a, s->shard, &o));
+}

@@ -1,0 +1,165 @@
+/* odds_report - probabilities of outages and data loss as CSV and JSON */
+#include <stdio.h>
+
+#include "analysis/odds/failover_time.h"
+#include "analysis/odds/odds.h"
+#include "output/columns.h"
+#include "output/design_text_p.h"
+#include "output/odds/odds_report.h"
+#include "output/output_p.h"
+
+static const struct report_column importance_columns[] = {
+	{.key = "domain"},
+	{.key = "down"},
+	{.key = "birnbaum"},
+	{.key = "share"},
+};
+
+static void add_importance(struct rows_out rows, const struct model *m, const struct fleet_odds *f,
+                           size_t top)
+{
+	for (size_t i = 0; i < f->nimportance && i < top; i++) {
+		const struct importance *d = &f->importance[i];
+
+		rows_add(&rows, m, "place %u, %g, %g, %g", d->place, d->down, d->birnbaum, d->share);
+	}
+	rows_done(&rows);
+}
+
+#define TARGET_COLUMNS(object_, writes, reads, data) \
+	{.key = (writes), .object = (object_)}, {.key = (reads), .object = (object_)}, \
+	{.key = (data), .object = (object_)}
+
+static const struct report_column shard_columns[] = {
+	{.key = "service"},
+	{.key = "name"},
+	TARGET_COLUMNS(NULL, "writes_down", "reads_down", "data_unsafe"),
+	{.key = "exact"},
+	TARGET_COLUMNS("at_least", "writes_down", "reads_down", "data_unsafe"),
+	{.key = "failover_s_year"},
+	{.key = "downtime_s_year"},
+};
+#define JSON_ONLY_COLUMNS 2 /* at the end; CSV keeps its released columns */
+
+struct shard_rows {
+	struct rows_out *rows;
+	const struct model *m;
+	const struct failover_time *failovers; /* [shard]; NULL if they aren't known */
+};
+
+/* Sets a value for each target. Returns the next one. */
+static struct value *add_targets(struct value *v, const double values[TARGETS])
+{
+	for (enum target t = 0; t < TARGETS; t++)
+		value_real(v++, values[t]);
+	return v;
+}
+
+static void add_odds_shard(void *context, uint32_t service, uint32_t shard,
+                           const struct shard_odds *odds)
+{
+	const struct shard_rows *g = context;
+	struct value *v = add_targets(rows_add(g->rows, g->m, "shard %u", shard), odds->broken);
+
+	(void)service;
+	if (!odds->exact) {
+		value_bool(v, false);
+		add_targets(v + 1, odds->at_least);
+	}
+	if (g->failovers && !g->failovers[shard].lacks_rate)
+		values_set(v + 1 + TARGETS, NULL, "%g, %g", g->failovers[shard].seconds,
+		           yearly_downtime(odds->broken[TARGET_WRITES], &g->failovers[shard]));
+}
+
+static const struct report_column service_columns[] = {
+	{.key = "name"}, {.key = "groups"},
+	TARGET_COLUMNS("expected_down", "writes", "reads", "data"), {.key = "exact"},
+	TARGET_COLUMNS("expected_at_least", "writes", "reads", "data"), {.key = "worst_group"},
+};
+
+static void json_targets(struct json *j, const char *key, const double values[TARGETS])
+{
+	json_open_object(j, key);
+	for (enum target t = 0; t < TARGETS; t++)
+		json_double(j, target_names[t], values[t]);
+	json_close(j);
+}
+
+static void json_fleet(struct json *j, const struct model *m, const struct fleet_odds *f)
+{
+	json_add(j, "fleet: {groups: %u", m->nshards);
+	json_targets(j, "expected_down", f->expected);
+	if (f->bounds)
+		json_targets(j, "expected_at_least", f->expected_at_least);
+	json_open_object(j, "some_group");
+	for (enum target t = 0; t < TARGETS; t++) {
+		const struct any_shard_odds *any = &f->any_shard[t];
+
+		json_open_object(j, target_names[t]);
+		json_bool(j, "exact", any->exact);
+		if (any->exact)
+			json_double(j, "probability", any->most);
+		json_add(j, "at_least: %g, at_most: %g", any->at_least, any->most);
+		if (any->simulated)
+			json_double(j, "confidence", ODDS_CONFIDENCE);
+		json_close(j);
+	}
+	json_add(j, "}}");
+}
+
+/* Writes the shards as CSV if `j` is NULL, or else everything as JSON. */
+static void odds_rows(FILE *out, struct json *j, struct analysis *a, const struct odds_report *r)
+{
+	const struct model *m = engine_model(analysis_engine(a));
+	struct odds *o = odds_new(a, r->seed);
+	struct rows_out rows = j ? rows_json(j, "groups", shard_columns, COUNT_OF(shard_columns)) :
+	                           rows_csv(out, shard_columns,
+	                                    COUNT_OF(shard_columns) - JSON_ONLY_COLUMNS);
+	CLEANUP(failover_times_release) struct failover_times failovers = {0};
+	CLEANUP(fleet_odds_release) struct fleet_odds f;
+
+	if (j && has_failure_rates(m))
+		find_failover_times(a, &failovers);
+	struct shard_rows shards = {&rows, m, failovers.undecided ? NULL : failovers.of};
+
+	odds_fleet(o, r->target, add_odds_shard, &shards, &f);
+	rows_done(&rows);
+	if (j) {
+		rows = rows_json(j, "services", service_columns, COUNT_OF(service_columns));
+		for (uint32_t s = 0; s < m->nservices; s++) {
+			const struct service_odds *odds = &f.services[s];
+			struct value *v = rows_add(&rows, m, "name %u, %u", m->services[s].name, odds->shards);
+
+			v = add_targets(v, odds->expected);
+			if (odds->bounds) {
+				value_bool(v, false);
+				add_targets(v + 1, odds->expected_at_least);
+			}
+			if (odds->worst_shard != NO_SHARD)
+				value_name(v + 1 + TARGETS, m, m->shards[odds->worst_shard].name);
+		}
+		rows_done(&rows);
+		json_fleet(j, m, &f);
+		json_text(j, "target", target_names[f.target]);
+		add_importance(rows_json(j, "importance", importance_columns, COUNT_OF(importance_columns)),
+		               m, &f, r->top);
+		json_add(j, "importance_leaves_out: ?%u", f.left_out);
+	}
+	odds_free(o);
+}
+
+void odds_print(FILE *out, enum format format, struct analysis *a, const struct odds_report *r)
+{
+	if (format == FORMAT_TEXT) {
+		print_odds_answer(out, a, r);
+	} else if (format == FORMAT_CSV) {
+		odds_rows(out, NULL, a, r);
+	} else {
+		struct json j = json_report(out, r->file);
+
+		json_bool(&j, "has_rates", has_failure_rates(engine_model(analysis_engine(a))));
+		odds_rows(out, &j, a, r);
+		json_stopped_early(&j, a);
+		json_end(&j);
+	}
+}

@@ -1,0 +1,121 @@
+/* recovery_json - a recovery plan and the ways out as JSON */
+#include "output/revive/recovery_json.h"
+
+#include "model/service.h"
+#include "output/advice_json.h"
+#include "output/words/recovery_words.h"
+
+static void json_loss_and_time(struct json *j, struct recovery_loss loss, duration done_after)
+{
+	static const char *const extents[] = {
+		[LOSES_NOTHING] = "nothing", [LOSES_MAYBE] = "maybe",
+		[LOSES_RECENT] = "recent",   [LOSES_SINCE_BACKUP] = "since-backup",
+		[LOSES_EVERYTHING] = "all",
+	};
+
+	json_add(j, "loses: %s, rpo_s: seconds %jd, done_after_s: seconds %jd", extents[loss.extent],
+	         loss.bound, done_after);
+}
+
+static void json_plan_step(struct json *j, const struct recovery_step *step)
+{
+	static const char *const remedies[REMEDIES] = {
+		[REMEDY_NONE] = "wait",         [REMEDY_REFILL] = "catch-up", [REMEDY_START] = "start",
+		[REMEDY_DEPLOY] = "redeploy",   [REMEDY_LOWER] = "lower",     [REMEDY_PROMOTE] = "promote",
+		[REMEDY_FORCE] = "force",       [REMEDY_ADD] = "add",         [REMEDY_RESTORE] = "restore",
+		[REMEDY_EMPTY] = "start-empty", [REMEDY_RECREATE] = "recreate",
+	};
+	const struct service *sv = &j->model->services[step->service];
+
+	json_add(j, "{step: %u, do: %s, service: name %u, shards: %u, on: [", step->stage + 1,
+	         remedies[step->remedy], sv->name, step->nshards);
+	VEC_EACH(place, &step->places)
+		json_path(j, NULL, j->model, *place);
+	json_close(j);
+	json_loss_and_time(j, step->loss, step->done_after);
+	json_add(j, "time_assumed: ?!%d", step->is_time_assumed);
+	json_advice_members(j, &step->advice);
+	json_add(j, "prepare: ?%s, freshest: ?%s, rejoin: ?%s", preparation_for(step),
+	         how_to_find_freshest(step), follow_up_of(step));
+	json_add(j, "source: ?%s}", step->manual);
+}
+
+static void json_fate(struct json *j, uint32_t service, const struct service_fate *own)
+{
+	static const char *const fates[FATES] = {
+		[FATE_KEEPS_RUNNING] = "keeps-running",
+		[FATE_RUNS_APART] = "isolated",
+		[FATE_RECOVERS] = "recovers",
+		[FATE_NOT_TRIED] = "not-tried",
+		[FATE_NO_WAY] = "no-way",
+		[FATE_WAITS] = "waits",
+		[FATE_EXTERNAL] = "external",
+		[FATE_NO_ROOM] = "no-room",
+		[FATE_SHUT_DOWN] = "shut-down",
+		[FATE_PARTITIONED] = "partitioned",
+		[FATE_UNSUPPORTED] = "unsupported",
+		[FATE_GONE] = "gone",
+	};
+
+	json_add(j, "{name: name %u, result: %s", j->model->services[service].name, fates[own->fate]);
+	if (own->fate == FATE_WAITS)
+		json_add(j, "waits_for: name %u", j->model->services[own->waits_for].name);
+	json_loss_and_time(j, own->loss, own->done_after);
+	json_add(j, "misses_rpo: !%d, misses_rto: !%d}", own->misses_rpo, own->misses_rto);
+}
+
+void json_recovery_plan(struct json *j, const struct recovery_plan *plan)
+{
+	CLEANUP(sb_release) struct strbuf actions = {0};
+
+	j->model = plan->advice.model;
+	sb_add_sequence(&actions, j->model, plan->advice.steps, plan->advice.nsteps);
+	json_add(j, "plan: {actions: %s, done_after_s: seconds %jd, steps: [", sb_text(&actions),
+	         plan->done_after);
+	VEC_EACH(step, &plan->steps)
+		json_plan_step(j, step);
+	json_add(j, "], services: [");
+	for (uint32_t v = 0; v < j->model->nservices; v++) {
+		const struct service_fate *own = &plan->services[v];
+
+		if (own->fate != FATE_KEEPS_RUNNING || own->loss.extent || own->misses_rto)
+			json_fate(j, v, own);
+	}
+	json_add(j, "]}");
+}
+
+/* ---- ways out ---- */
+
+enum { MOST_WRITTEN_ACTIONS = 100000 }; /* each service repeats all that has to come back for it */
+
+struct service_advice {
+	uint32_t service;
+	const struct advice *advice;
+};
+
+void json_ways_out(struct json *j, const struct ways_out *ways)
+{
+	CLEANUP(vec_release) VEC(struct service_advice) all = {0};
+	size_t written = 0, nactions = 0;
+
+	for (uint32_t v = 0; v < ways->nservices; v++)
+		VEC_EACH(way, &ways->comebacks[v])
+			vec_push(&all, (struct service_advice){v, &way->advice});
+	VEC_EACH(step, &ways->plan.steps)
+		if (step->remedy)
+			vec_push(&all, (struct service_advice){step->service, &step->advice});
+	if (!all.len)
+		return;
+	j->model = ways->plan.advice.model;
+	json_open_array(j, "advice");
+	for (; written < all.len && nactions < MOST_WRITTEN_ACTIONS; written++) {
+		const struct service_advice *one = &all.at[written];
+
+		json_add(j, "{service: name %u", j->model->services[one->service].name);
+		json_advice_members(j, one->advice);
+		json_close(j);
+		ARRAY_EACH(step, one->advice->steps, one->advice->nsteps)
+			nactions += step->nactions;
+	}
+	json_add(j, "], advice_ran_out: ?!%d", written < all.len);
+}

@@ -1,0 +1,240 @@
+/* suggest_obstacles - the services that moves can't fix, and the changes that would */
+#include "analysis/fault.h"
+#include "base/table.h"
+#include "model/names.h"
+#include "output/suggest/suggest_text.h"
+#include "output/suggest/suggest_words.h"
+#include "output/words/advice_words.h"
+#include "output/words/phrases.h"
+#include "output/words/unit_words.h"
+
+/* ---- the advice for a service ---- */
+
+uint32_t service_of_finding(const struct model *m, const struct diag *d)
+{
+	return d->service ? service_named(m, d->service, strlen(d->service)) : NO_SERVICE;
+}
+
+static bool has_causes(const struct diag *d)
+{
+	return d->fault && d->fault->ncauses;
+}
+
+static void add_piece(suggested_advice *list, const struct advice *a)
+{
+	VEC_EACH(known, list) {
+		if (known->kind != a->kind)
+			continue;
+		if (a->kind == ADVICE_LACKS ? known->lacking.service == a->lacking.service :
+		                              is_same_change(&known->change, &a->change))
+			return;
+	}
+	vec_push(list, *a);
+}
+
+/* Returns whether the advice for the causes of a finding is that for their own findings. */
+static bool are_causes_advised(const struct suggestions *s, const struct diag *d)
+{
+	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses) {
+		bool has_finding = false;
+
+		VEC_EACH(other, &s->missed.all)
+			has_finding |= other->fault && other->fault->service == cause->service &&
+			               !has_causes(other) && other->fault->level == d->fault->level &&
+			               other->fault->ailment == d->fault->ailment;
+		if (!has_finding)
+			return false;
+	}
+	return has_causes(d);
+}
+
+static bool is_about(const struct diag *d, uint32_t service)
+{
+	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
+		if (cause->service == service)
+			return true;
+	return service == NO_SERVICE || d->fault->service == service;
+}
+
+/* Returns whether another finding with the same requirement has a change that meets all of it. */
+static bool has_full_cure(const struct suggestions *s, const struct diag *d)
+{
+	VEC_EACH(other, &s->missed.all) {
+		if (!other->advice || !other->advice->n || other->fault->service != d->fault->service)
+			continue;
+		if (!d->requirement || !other->requirement || strcmp(d->requirement, other->requirement))
+			continue;
+		if (other->advice->at->kind == ADVICE_CHANGES && !is_partial_cure(other->advice->at))
+			return true;
+	}
+	return false;
+}
+
+void list_suggested_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret)
+{
+	VEC_EACH(d, &s->missed.all) {
+		if (!d->advice || !d->advice->n || !is_about(d, service))
+			continue;
+		if (d->fault->service != service && are_causes_advised(s, d))
+			continue;
+		ARRAY_EACH(a, d->advice->at, d->advice->n)
+			if (!is_partial_cure(a) || !has_full_cure(s, d))
+				add_piece(ret, a);
+	}
+}
+
+static void add_fix(struct answer_form *a, const struct advice *advice)
+{
+	enum { STEPS_SHOWN = 6 };
+	CLEANUP(vec_release) advice_lines steps = {0};
+
+	list_advice_steps(&a->arena, advice, STEPS_SHOWN, &steps);
+	answer_line(a, LABEL_FIX, advice->kind == ADVICE_LACKS ? "get %s" : "%s", steps.at->text);
+	ARRAY_EACH(step, steps.at + 1, steps.len - 1)
+		answer_detail(a, "and %s", step->text);
+	answer_add_advice_notes(a, advice);
+}
+
+static bool is_advised(const suggested_advice *all, uint32_t service)
+{
+	VEC_EACH(a, all)
+		if (service_of_advice(a) == service)
+			return true;
+	return false;
+}
+
+static void add_fixes(const struct suggest_facts *f, struct answer_form *a)
+{
+	const struct suggestions *s = f->suggestions;
+	const struct state *start = analysis_start(f->analysis);
+	CLEANUP(vec_release) suggested_advice all = {0};
+
+	VEC_EACH(u, &s->unsolved) {
+		if (u->why->can_wait)
+			answer_line(a, LABEL_FIX, "%s", advise_waiting(start));
+		else if (start && u->why->lacking.count)
+			add_piece(&all, &(struct advice){a->model, ADVICE_LACKS, .lacking = u->why->lacking});
+	}
+	list_suggested_advice(s, NO_SERVICE, &all);
+	VEC_EACH(advice, &all)
+		add_fix(a, advice);
+	VEC_EACH(d, &s->missed.all) {
+		if (d->advice && d->advice->ran_out)
+			answer_line(a, LABEL_NOT_CHECKED,
+			            "further fixes; --service tries more for one service");
+		else if (d->advice && !has_causes(d) && !is_advised(&all, d->fault->service))
+			answer_line(a, LABEL_FIX, "none was found for {text %s}", d->service);
+		else if (!d->advice && d->hint)
+			answer_line(a, LABEL_FIX, "%s", d->hint);
+	}
+}
+
+/* ---- shards without a solution ---- */
+
+/* Returns the service, "orders, orders-37" or "orders, 12 partitions". */
+static const char *name_shards(struct answer_form *a, uint32_t first, uint32_t n)
+{
+	const uint32_t service = model_service_of(a->model, first);
+	const struct service *sv = &a->model->services[service];
+
+	if (n == sv->nshards)
+		return answer_text(a, "{service %u}", service);
+	if (n == 1)
+		return answer_text(a, "{service %u}, {shard %u}", service, first);
+	return answer_text(a, "{service %u}, %u {text %s}", service, n, unit_word(sv, true));
+}
+
+/* A search that gave up has a result of its own for each shard, and they all say the same. */
+static bool has_same_reason(const struct infeasibility *a, const struct infeasibility *b)
+{
+	return a == b || (!a->proven && !b->proven && !a->crowded_out && !b->crowded_out);
+}
+
+/* Adds a row for each reason among `n` shards of a service. */
+static void add_unsolved_rows(struct answer_form *a, const struct unsolved_shard *all, size_t n)
+{
+	CLEANUP(free_pointer) bool *is_counted = xcalloc(n + 1, sizeof(*is_counted));
+
+	for (size_t i = 0; i < n; i++) {
+		uint32_t alike = 0;
+
+		if (is_counted[i])
+			continue;
+		for (size_t k = i; k < n; k++)
+			if (has_same_reason(all[i].why, all[k].why)) {
+				is_counted[k] = true;
+				alike++;
+			}
+		answer_row(a);
+		answer_cell(a, TONE_PLAIN, "%s", name_shards(a, all[i].shard, alike));
+		answer_cell(a, TONE_BAD, "%s", list_goals(a, &all[i].why->goals));
+		answer_cell(a, TONE_PLAIN, "%s", why_moves_fail(a, all[i].why));
+	}
+}
+
+/* ---- what `check` finds after the moves ---- */
+
+void sb_add_missed_goal(struct strbuf *sb, const struct diag *d)
+{
+	const bool is_failure = d->fault && d->fault->goal != NO_GOAL && d->fault->limit < LIMIT_RPO;
+
+	sb_add_phrase(sb, NULL, is_failure ? "survive: {text %s}" : "{text %s}",
+	              d->requirement ? d->requirement : "-");
+}
+
+const char *why_still_missed(const struct diag *d)
+{
+	const bool has_reason = d->fault && !d->fault->limit && d->details;
+
+	return has_reason ? d->details[0] : d->message;
+}
+
+static void add_finding_row(struct answer_form *a, const struct diag *d)
+{
+	answer_row(a);
+	answer_cell(a, TONE_PLAIN, "{text %s}", d->service ? d->service : "-");
+	answer_cell(a, TONE_BAD, "%s", TEXT(&a->arena, sb_add_missed_goal, d));
+	answer_cell(a, TONE_PLAIN, "%s", why_still_missed(d));
+}
+
+/* A search that gave up knows less than the finding of its service, and none knows about lag. */
+static bool has_better_finding(const struct suggestions *s, const struct unsolved_shard *u,
+                               uint32_t service)
+{
+	if (u->why->crowded_out || u->why->shortage.found)
+		return false;
+	VEC_EACH(d, &s->missed.all)
+		if (d->fault && d->fault->service == service)
+			return !u->why->proven || d->fault->limit == LIMIT_MAY_LOSE;
+	return false;
+}
+
+uint32_t answer_obstacles(const struct suggest_facts *f, struct answer_form *a)
+{
+	const struct model *m = a->model;
+	const struct suggestions *s = f->suggestions;
+	CLEANUP(table_release) struct table with_row = {0}, causes = {0};
+
+	answer_headings(a, "Service", "Misses", "Why");
+	for (size_t first = 0, end = 0; first < s->unsolved.len; first = end) {
+		const uint32_t service = model_service_of(m, s->unsolved.at[first].shard);
+
+		while (end < s->unsolved.len && model_service_of(m, s->unsolved.at[end].shard) == service)
+			end++;
+		if (has_better_finding(s, &s->unsolved.at[first], service))
+			continue;
+		add_unsolved_rows(a, &s->unsolved.at[first], end - first);
+		table_add(&with_row, service, 0);
+		table_add(&causes, service, 0);
+	}
+	VEC_EACH(d, &s->missed.all) {
+		const uint32_t service = service_of_finding(m, d);
+
+		if (table_first(&with_row, service) == TABLE_END)
+			add_finding_row(a, d);
+		table_find_or_add(&with_row, service, 0);
+		table_find_or_add(&causes, has_causes(d) ? d->fault->causes->service : service, 0);
+	}
+	add_fixes(f, a);
+	return (uint32_t)causes.len;
+}

@@ -1,0 +1,265 @@
+/* suggest_report - replica moves and leader changes as text, CSV and JSON */
+
+#include <stdio.h>
+
+#include "base/table.h"
+#include "output/advice_json.h"
+#include "output/already_down_p.h"
+#include "output/columns.h"
+#include "output/export_status.h"
+#include "output/output_p.h"
+#include "output/suggest/suggest_report.h"
+#include "output/suggest/suggest_words.h"
+#include "output/words/advice_words.h"
+#include "output/words/phrases.h"
+
+static const struct model *model_of(const struct suggest_report *r)
+{
+	return engine_model(analysis_engine(r->facts.analysis));
+}
+
+static void suggest_text(FILE *out, const struct suggest_report *r)
+{
+	CLEANUP(answer_release) struct answer_form moves = answer_for(model_of(r), r->look);
+	CLEANUP(answer_release) struct answer_form obstacles = answer_for(model_of(r), r->look);
+
+	answer_suggestions(&r->facts, &moves, &obstacles);
+	add_already_down(&moves, r->now);
+	answer_print(out, &moves, r->look);
+	if (!obstacles.rows.len)
+		return;
+	fputc('\n', out);
+	answer_print(out, &obstacles, r->look);
+}
+
+/* ---- notes for formats that have only the moves ---- */
+
+static void add_warnings(struct strbuf *sb, const struct suggest_report *r)
+{
+	CLEANUP(answer_release) struct answer_form a = {.model = model_of(r)};
+
+	answer_suggest_warnings(&r->facts, &a);
+	VEC_EACH(line, &a.lines)
+		sb_addf(sb, line->label == LABEL_NOT_CHECKED ? "not checked: %s\n" : "%s\n", line->text);
+}
+
+void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
+{
+	const struct model *m = model_of(r);
+	const struct suggestions *s = r->facts.suggestions;
+	bool proven = true, fewest = true;
+
+	VEC_EACH(u, &s->unsolved)
+		proven &= u->why->proven;
+	if (s->unsolved.len)
+		sb_add_phrase(sb, NULL, "%s {count %ju|shard|shards}; see --format text\n",
+		              proven ? "no set of moves fixes" : "no moves were found for",
+		              (uint64_t)s->unsolved.len);
+	if (s->missed.all.len && !s->unsolved.len)
+		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at->message);
+	VEC_EACH(g, &s->shards)
+		fewest &= g->fewest;
+	sb_add(sb, fewest ? "" : "fewer moves may be enough: the search limit was reached\n");
+	VEC_EACH(c, &s->latencies) {
+		sb_add_phrase(sb, m, "{service %u}: ", c->service);
+		sb_add_latency_change(sb, m, c);
+		sb_addc(sb, '\n');
+	}
+	add_warnings(sb, r);
+}
+
+/* ---- CSV and JSON ---- */
+
+static const struct report_column move_columns[] = {
+	{.key = "service"}, {.key = "group"}, {.key = "from"}, {.key = "to"}, {.key = "down"},
+};
+
+/* Returns whether the replica is on a domain that was already down. */
+static bool was_down(const struct export_status *now, domain_id from)
+{
+	bool is = false;
+
+	for (uint32_t i = 0; now && i < now->ndown; i++)
+		is |= place_covers(now->model, now->down[i], from);
+	return is;
+}
+
+static void add_moves(struct rows_out rows, const struct model *m, const struct suggestions *s,
+                      const struct export_status *now)
+{
+	VEC_EACH(g, &s->shards)
+		ARRAY_EACH(move, g->moves, g->nmoves)
+			rows_add(&rows, m, "shard %u, place %u, place %u, ?!%d", g->shard, move->from, move->to,
+			         was_down(now, move->from));
+	rows_done(&rows);
+}
+
+static const struct report_column shard_columns[] = {
+	{.key = "service"}, {.key = "name"}, {.key = "moves"}, {.key = "fewest"}, {.key = "leader"},
+	{.key = "old", .object = "price_month"}, {.key = "new", .object = "price_month"},
+	{.key = "missed"}, /* requirements that are missed even after the moves */
+	{.key = "order"},  /* the new list, if only followers change places */
+};
+
+static void add_shard_rows(struct rows_out rows, const struct model *m, const struct suggestions *s)
+{
+	VEC_EACH(g, &s->shards) {
+		uint32_t missed = g->why_incomplete ? g->why_incomplete->missed.nspread +
+		                                          g->why_incomplete->missed.nsurvive :
+		                                      0;
+		bool leads = s->of_leaders && !g->order;
+		struct value *v = rows_add(&rows, m, "shard %u, %u, !%d, place %u, ?%g, ?%g", g->shard,
+		                           g->nmoves, g->fewest, leads ? g->led_from : NO_PLACE,
+		                           leads ? g->cost_before : -1, leads ? g->cost_after : -1);
+
+		for (uint32_t k = 0; k < missed; k++) {
+			CLEANUP(sb_release) struct strbuf sb = {0};
+
+			sb_add_goal(&sb, m, &g->why_incomplete->missed, k);
+			value_item(v, sb_text(&sb));
+		}
+		if (g->order)
+			value_places(v + 1, m, g->order, shard_size(m, g->shard));
+	}
+	rows_done(&rows);
+}
+
+static const struct report_column unsolved_columns[] = {
+	{.key = "service"}, {.key = "name"}, {.key = "why"}, {.key = "instead"}, {.key = "proven"},
+};
+
+static const struct report_column latency_columns[] = {
+	{.key = "service"},
+	{.key = "old", .object = "median_ms"}, {.key = "new", .object = "median_ms"},
+	{.key = "old", .object = "worst_ms"}, {.key = "new", .object = "worst_ms"},
+};
+
+static void suggest_csv(FILE *out, const struct suggest_report *r)
+{
+	const struct model *m = model_of(r);
+	const struct suggestions *s = r->facts.suggestions;
+
+	if (s->of_leaders) /* without `order` if the file has no loads */
+		add_shard_rows(rows_csv(out, shard_columns, COUNT_OF(shard_columns) - !s->knows_load),
+		               m, s);
+	else /* without `down` if nothing was */
+		add_moves(rows_csv(out, move_columns, COUNT_OF(move_columns) - !r->now), m, s, r->now);
+}
+
+static void json_warnings(struct json *j, const struct suggest_report *r)
+{
+	CLEANUP(sb_release) struct strbuf lines = {0};
+
+	add_warnings(&lines, r);
+	if (!lines.len)
+		return;
+	json_open_array(j, "warnings");
+	for (char *rest = lines.text; *rest;)
+		json_text(j, NULL, strsep(&rest, "\n"));
+	json_close(j);
+}
+
+static void add_instead(struct value *v, const suggested_advice *advice)
+{
+	v->type = VALUE_LIST;
+	VEC_EACH(a, advice) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		sb_add_advice(&text, a);
+		value_item(v, sb_text(&text));
+	}
+}
+
+/* Returns false if the service has a row already. Otherwise, lists its advice. */
+static bool begin_service_rows(const struct suggestions *s, uint32_t service, struct table *seen,
+                               suggested_advice *ret)
+{
+	if (service == NO_SERVICE || table_first(seen, service) != TABLE_END)
+		return false;
+	table_add(seen, service, 0);
+	vec_clear(ret);
+	list_suggested_advice(s, service, ret);
+	return true;
+}
+
+static void add_impossible(struct rows_out *rows, const struct suggest_report *r)
+{
+	const struct model *m = model_of(r);
+	const struct suggestions *s = r->facts.suggestions;
+	CLEANUP(table_release) struct table seen = {0};
+	CLEANUP(vec_release) suggested_advice advice = {0};
+
+	VEC_EACH(u, &s->unsolved) {
+		struct value *v = rows_add(rows, m, "shard %u", u->shard);
+
+		begin_service_rows(s, model_service_of(m, u->shard), &seen, &advice);
+		if (!advice.len && u->why->lacking.count)
+			vec_push(&advice, (struct advice){m, ADVICE_LACKS, .lacking = u->why->lacking});
+		sb_add_dead_end(value_sb(v), m, u->why);
+		if (u->why->can_wait)
+			value_item(v + 1, advise_waiting(analysis_start(r->facts.analysis)));
+		add_instead(v + 1, &advice);
+		value_bool(v + 2, u->why->proven);
+	}
+	VEC_EACH(d, &s->missed.all) {
+		const uint32_t service = service_of_finding(m, d);
+
+		if (!begin_service_rows(s, service, &seen, &advice))
+			continue;
+		struct value *v = rows_add(rows, m, "shard %u", m->services[service].first_shard);
+		struct strbuf *why = value_sb(v);
+
+		sb_addc(why, '\'');
+		sb_add_missed_goal(why, d);
+		sb_addf(why, "': %s", why_still_missed(d));
+		add_instead(v + 1, &advice);
+		value_bool(v + 2, false);
+	}
+}
+
+static void json_further_advice(struct json *j, const struct suggestions *s)
+{
+	CLEANUP(vec_release) suggested_advice all = {0};
+	bool ran_out = false;
+
+	list_suggested_advice(s, NO_SERVICE, &all);
+	VEC_EACH(d, &s->missed.all)
+		ran_out |= d->advice && d->advice->ran_out;
+	if (s->missed.all.len)
+		json_advice_set(j, &(struct advice_set){all.at, all.len, ran_out});
+}
+
+static void suggest_json(FILE *out, const struct suggest_report *r)
+{
+	const struct model *m = model_of(r);
+	const struct suggestions *s = r->facts.suggestions;
+	struct json j = json_report(out, r->file);
+
+	if (r->now)
+		export_status_json(&j, r->now);
+	add_moves(rows_json(&j, "moves", move_columns, COUNT_OF(move_columns)), m, s, r->now);
+	add_shard_rows(rows_json(&j, "groups", shard_columns, COUNT_OF(shard_columns)), m, s);
+	struct rows_out rows =
+		rows_json(&j, "impossible", unsolved_columns, COUNT_OF(unsolved_columns));
+	add_impossible(&rows, r);
+	rows_done(&rows);
+	json_further_advice(&j, s);
+	if (s->latencies.len) {
+		rows = rows_json(&j, "write_latency", latency_columns, COUNT_OF(latency_columns));
+		VEC_EACH(c, &s->latencies)
+			rows_add(&rows, m, "name %u, ms %jd, ms %jd, ms %jd, ms %jd",
+			         m->services[c->service].name, c->before.typical, c->after.typical,
+			         c->before.worst, c->after.worst);
+		rows_done(&rows);
+	}
+	json_warnings(&j, r);
+	json_stopped_early(&j, r->facts.analysis);
+	json_end(&j);
+}
+
+void suggest_print(FILE *out, enum format format, const struct suggest_report *r)
+{
+	(format == FORMAT_JSON ? suggest_json :
+	 format == FORMAT_CSV  ? suggest_csv :
+	                         suggest_text)(out, r);
+}

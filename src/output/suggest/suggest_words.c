@@ -1,0 +1,278 @@
+/* suggest_words - explains why moves can't help. */
+#include "output/suggest/suggest_words.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "analysis/latency/latency.h"
+#include "output/words/phrases.h"
+#include "output/words/shard_counts.h"
+
+static const struct service *service_of(const struct model *m, const struct infeasibility *d)
+{
+	return &m->services[model_service_of(m, d->shard)];
+}
+
+static bool has_data(const struct model *m, const struct infeasibility *d)
+{
+	return service_of(m, d)->sem.min_fragments > 0;
+}
+
+/* ---- requirements ---- */
+
+static void add_spread(struct strbuf *sb, const struct model *m, const struct spread_goal *goal)
+{
+	sb_add_phrase(sb, m, "spread: {{{level %u}", goal->level);
+	if (goal->kind == SPREAD_EVEN)
+		sb_add(sb, ": even}");
+	else
+		sb_addf(sb, goal->kind == SPREAD_AT_LEAST ? ": at least %u}" : ": %u}",
+		        goal->count);
+}
+
+void sb_add_goal(struct strbuf *sb, const struct model *m, const struct goal_list *g, uint32_t i)
+{
+	if (i < g->nspread) {
+		add_spread(sb, m, g->spread[i]);
+		return;
+	}
+	sb_add_phrase(sb, NULL, "survive: {text %s}", g->survive[i - g->nspread]->text);
+}
+
+typedef VEC(const char *) goal_texts;
+
+/* Lists each text once: requirements for different targets can have the same. */
+static void list_goal_texts(struct answer_form *a, const struct goal_list *g, goal_texts *ret)
+{
+	for (uint32_t i = 0; i < g->nspread + g->nsurvive; i++) {
+		CLEANUP(sb_release) struct strbuf goal = {0};
+		bool is_known = false;
+
+		sb_add_goal(&goal, a->model, g, i);
+		VEC_EACH(known, ret)
+			is_known |= !strcmp(*known, sb_text(&goal));
+		if (!is_known)
+			vec_push(ret, answer_text(a, "%s", sb_text(&goal)));
+	}
+}
+
+/* Adds all requirements: "'spread: {az: 1}' and 'survive: az'". */
+static void sb_add_goals(struct strbuf *sb, const struct model *m, const struct goal_list *g)
+{
+	CLEANUP(answer_release) struct answer_form a = {.model = m};
+	CLEANUP(vec_release) goal_texts all = {0};
+
+	list_goal_texts(&a, g, &all);
+	for (size_t i = 0; i < all.len; i++) {
+		if (i)
+			sb_add(sb, i + 1 < all.len ? ", " : " and ");
+		sb_addf(sb, "'%s'", all.at[i]);
+	}
+}
+
+const char *list_goals(struct answer_form *a, const struct goal_list *g)
+{
+	CLEANUP(vec_release) goal_texts all = {0};
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	list_goal_texts(a, g, &all);
+	for (size_t i = 0; i < all.len; i++)
+		sb_addf(&text, i ? ", %s" : "%s", all.at[i]);
+	return answer_text(a, "%s", all.len ? sb_text(&text) : "-");
+}
+
+/* ---- why there is no solution ---- */
+
+static const char *why_spread_fails(struct answer_form *a, const struct spread_goal *goal,
+                                    const struct shortage *s)
+{
+	if (goal->kind == SPREAD_AT_LEAST && s->total < goal->count)
+		return answer_text(a, "it has only {count %u|replica|replicas}", s->total);
+	if (goal->kind == SPREAD_AT_MOST)
+		return answer_text(a, "it has %u replicas, and can use only %s", s->total,
+		                   count_domains(a, s->domains, s->level));
+	return answer_text(a, "it can use only %s", count_domains(a, s->domains, s->level));
+}
+
+/* Even with each replica in a domain of its own, the failures take too many. */
+static const char *why_too_few_replicas(struct answer_form *a, const struct infeasibility *d,
+                                        const char *replicas)
+{
+	const struct shortage *s = &d->shortage;
+
+	if (s->total == 1 && !s->all_vote)
+		return "it stops without its primary";
+	if (s->total == 1)
+		return has_data(a->model, d) ? "it has only 1 replica" : "it has only 1 instance";
+	if (s->votes_needed > s->votes_left && s->votes_needed < s->total)
+		return answer_text(a, "it needs %u of its %u %s", s->votes_needed, s->total, replicas);
+	if (s->target == TARGET_DATA && s->votes_needed <= s->votes_left)
+		return "recent writes are on too few replicas";
+	if (s->in_fullest == 1 || s->votes_needed >= s->total)
+		return answer_text(a, "it needs all of its %s", replicas);
+	return answer_text(a, "it can't do without %u of its %u %s", s->in_fullest, s->total, replicas);
+}
+
+static const char *why_survive_fails(struct answer_form *a, const struct infeasibility *d)
+{
+	const struct shortage *s = &d->shortage;
+	const char *replicas = s->all_vote ? "replicas" : "voting replicas";
+
+	if (s->level == LEVEL_SHARED)
+		return answer_text(a, "%u of its %u %s can't leave {place %u}", s->in_fullest, s->total,
+		                   replicas, a->model->ndomains + s->shared);
+	if (s->fullest == s->domains)
+		return answer_text(a, "it can use only %s", count_domains(a, s->domains, s->level));
+	if (s->in_fullest <= s->fullest)
+		return why_too_few_replicas(a, d, replicas);
+	if (s->votes_needed > s->votes_left)
+		return answer_text(a, "in %s, a failure can leave %u of %u, and it needs %u",
+		                   count_domains(a, s->domains, s->level), s->votes_left, s->total,
+		                   s->votes_needed);
+	return answer_text(a, "in %s, it can lose %u of %u %s at once",
+	                   count_domains(a, s->domains, s->level), s->in_fullest, s->total, replicas);
+}
+
+const char *why_moves_fail(struct answer_form *a, const struct infeasibility *d)
+{
+	if (d->crowded_out)
+		return "other services move to the machines it needs";
+	if (!d->proven)
+		return "the search limit was reached";
+	if (d->needs_foreign_machines)
+		return "other services have the machines it needs";
+	if (d->needs_witness_site)
+		return "the only place that would help is for witnesses";
+	if (d->nowhere)
+		return "there is nowhere to move its replicas";
+	if (d->shortage.found && d->goals.nspread)
+		return why_spread_fails(a, d->goals.spread[0], &d->shortage);
+	if (d->shortage.found)
+		return why_survive_fails(a, d);
+	if (d->goals.nspread + d->goals.nsurvive > 1)
+		return "no placement meets them together";
+	return "no placement meets it";
+}
+
+void sb_add_dead_end(struct strbuf *sb, const struct model *m, const struct infeasibility *d)
+{
+	CLEANUP(answer_release) struct answer_form a = {.model = m};
+
+	sb_add_goals(sb, m, &d->goals);
+	if (d->goals.nspread + d->goals.nsurvive)
+		sb_add(sb, ": ");
+	sb_add(sb, why_moves_fail(&a, d));
+}
+
+const char *advise_waiting(const struct state *start)
+{
+	return start && state_partitioned(start) ?
+	           "wait until everything that is cut off or shut down is back" :
+	           "wait until everything that is shut down is back";
+}
+
+/* ---- moves ---- */
+
+void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_moves *g)
+{
+	for (uint32_t i = 0; i < g->nmoves; i++)
+		sb_add_phrase(sb, m, "%s{place %u} to {place %u}", i ? ", " : "", g->moves[i].from,
+		              g->moves[i].to);
+}
+
+/* Returns whether a replica stays on a domain that is shut down. */
+static bool waits_for_drained(const struct state *s, const struct suggestions *moves)
+{
+	const struct model *m = engine_model(state_engine(s));
+	size_t next = 0;
+
+	for (uint32_t g = 0; g < m->nshards; g++) {
+		bool moves_some = moves && next < moves->shards.len && moves->shards.at[next].shard == g;
+		const struct shard_moves *own = moves_some ? &moves->shards.at[next++] : NULL;
+		uint32_t moved = 0;
+
+		for (uint32_t i = 0; i < shard_size(m, g); i++) {
+			uint8_t gone = state_gone(s, shard_places(m, g)[i]);
+
+			if (own && moved < own->nmoves && own->moves[moved].replica == i)
+				moved++;
+			else if (gone && !(gone & GONE_LOST))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Returns whether replicas of a shard can't reach each other after the moves. */
+static bool waits_for_partition(const struct state *s, const struct suggestions *moves)
+{
+	const struct model *m = engine_model(state_engine(s));
+	domain_id at[MAX_REPLICAS];
+	size_t next = 0;
+
+	for (uint32_t g = 0; state_partitioned(s) && g < m->nshards; g++) {
+		memcpy(at, shard_places(m, g), shard_size(m, g) * sizeof(*at));
+		for (; moves && next < moves->shards.len && moves->shards.at[next].shard == g; next++)
+			ARRAY_EACH(move, moves->shards.at[next].moves, moves->shards.at[next].nmoves)
+				at[move->replica] = move->to;
+		for (uint32_t i = 0; i < shard_size(m, g); i++)
+			for (uint32_t k = 0; k < i; k++)
+				if (!state_connected(s, at[i], at[k]))
+					return true;
+	}
+	return false;
+}
+
+const char *name_awaited(struct answer_form *a, const struct state *s,
+                         const struct suggestions *moves)
+{
+	const uint32_t drained = state_count_marks(s, MARK_DRAINED);
+	const bool needs_drained = drained && waits_for_drained(s, moves);
+	place_id p = ROOT + 1;
+
+	if (waits_for_partition(s, moves))
+		return needs_drained ? "everything that is cut off or shut down" :
+		                       "everything that is cut off";
+	if (!needs_drained)
+		return NULL;
+	if (drained > 1)
+		return "everything that is shut down";
+	while (state_mark(s, p) != MARK_DRAINED)
+		p++;
+	return answer_text(a, "{place %u}", p);
+}
+
+void sb_add_wait_for_drained(struct strbuf *sb, const struct state *s,
+                             const struct suggestions *moves)
+{
+	CLEANUP(answer_release) struct answer_form a = {.model = engine_model(state_engine(s))};
+	const char *awaited = name_awaited(&a, s, moves);
+
+	if (awaited)
+		sb_addf(sb, " when %s is back", awaited);
+}
+
+/* ---- write latency ---- */
+
+static const char *name_latency(duration time, char buffer[32])
+{
+	return time == DURATION_NONE ? "forever" : duration_text(time, buffer);
+}
+
+void sb_add_latency_change(struct strbuf *sb, const struct model *m, const struct latency_change *c)
+{
+	const bool is_typical = c->before.typical != c->after.typical;
+	const bool is_worst = c->before.worst != c->after.worst;
+	const bool all_alike =
+		c->before.typical == c->before.worst && c->after.typical == c->after.worst;
+	char before[32], after[32];
+
+	if (all_alike || (is_typical && !is_worst))
+		sb_addf(sb, "writes take %s instead of %s", name_latency(c->after.typical, after),
+		        name_latency(c->before.typical, before));
+	else
+		sb_addf(sb, "the slowest writes take %s instead of %s", name_latency(c->after.worst, after),
+		        name_latency(c->before.worst, before));
+	if (!has_own_rtt(m))
+		sb_add(sb, " (estimated)");
+}

@@ -1,0 +1,553 @@
+/*
+ * trend_report - how findings and failure tolerances changed over recorded checks, as text, CSV and
+ * JSON
+ */
+#include <langinfo.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/table.h"
+#include "base/timestamp.h"
+#include "output/check/tolerances.h"
+#include "output/columns.h"
+#include "output/document/document_columns.h"
+#include "output/trend/trend_edits_p.h"
+#include "output/trend/trend_report.h"
+
+#define MAX_VALUES 50000000u /* limit for the number of tolerances in all checks */
+#define ABSENT INT32_MIN /* the check has no such tolerance */
+#define COLUMNS 24       /* width of a plot */
+#define MISSES_SHOWN 4
+#define CHANGES_SHOWN 10 /* changes shown for a check */
+#define SHORT_COMMIT 10
+#define SERIES_SHOWN 12
+#define CHECKS_SHOWN 10 /* the latest ones with changes */
+
+/* a tolerance or a number of findings over all checks */
+struct series {
+	const char *service, *target, *level;
+	int32_t *values; /* [check] value or ABSENT */
+};
+struct trend {
+	struct answer_form form;
+	struct arena arena;
+	const check_list *checks;
+	VEC(struct series) all;
+	VEC(const struct series *) shown;
+	/* by hash; among a million texts, the chance that two have the same hash is 1 in 10^7 */
+	struct table series;   /* index in `all`, by service, target and level */
+	struct table findings; /* has a key for each finding */
+};
+
+/* ---- collecting values ---- */
+
+static uint64_t series_key(const char *service, const char *target, const char *level)
+{
+	return hash_text(hash_text(hash_text(0, service), target), level);
+}
+
+static struct series *series_for(struct trend *t, const struct saved_tolerance *k)
+{
+	uint64_t key = series_key(k->service, k->target, k->level);
+	uint32_t at = table_find_or_add(&t->series, key, (uint32_t)t->all.len);
+
+	if (at < t->all.len)
+		return &t->all.at[at];
+	vec_push(&t->all, (struct series){k->service, k->target, k->level,
+	                                  arena_alloc(&t->arena, t->checks->len * sizeof(int32_t))});
+	for (size_t i = 0; i < t->checks->len; i++)
+		t->all.at[at].values[i] = ABSENT;
+	return &t->all.at[at];
+}
+
+static uint64_t finding_key(size_t check, const struct saved_finding *f)
+{
+	return hash_text(hash_text(check, f->code), f->service);
+}
+
+/* Returns false if there are too many values. */
+static bool collect_values(struct trend *t)
+{
+	for (size_t c = 0; c < t->checks->len; c++) {
+		const struct saved_check *check = &t->checks->at[c];
+
+		for (size_t i = 0; i < check->tolerances.len; i++) {
+			series_for(t, &check->tolerances.at[i])->values[c] = check->tolerances.at[i].value;
+			if (t->all.len * t->checks->len > MAX_VALUES)
+				return false;
+		}
+		for (size_t i = 0; i < check->findings.len; i++)
+			table_add(&t->findings, finding_key(c, &check->findings.at[i]), (uint32_t)i);
+	}
+	return true;
+}
+
+/* Whether a check had no errors about survival. Files that don't load are BROKEN. */
+enum check_result { SURVIVES, FAILS, BROKEN };
+static const struct {
+	const char *word;
+	enum tone tone;
+} result_words[] = {
+	[SURVIVES] = {"met", TONE_STRONG},
+	[FAILS] = {"missed", TONE_BAD},
+	[BROKEN] = {"invalid", TONE_BAD},
+};
+
+static bool is_survival_error(const struct saved_finding *f)
+{
+	return !strcmp(f->severity, "error") &&
+	       (!strncmp(f->code, "FL2", 3) || !strcmp(f->code, "FL601"));
+}
+
+static enum check_result result_of(const struct saved_check *c)
+{
+	enum check_result result = SURVIVES;
+
+	VEC_EACH(f, &c->findings)
+		if (!strcmp(f->severity, "error") && !strncmp(f->code, "FL0", 3))
+			return BROKEN;
+		else if (is_survival_error(f))
+			result = FAILS;
+	return result;
+}
+
+/*
+ * Returns whether the file could be loaded. If not, the check has no tolerances, and its errors
+ * explain it.
+ */
+static bool is_loaded(const struct trend *t, size_t i)
+{
+	return t->checks->at[i].tolerances.len > 0;
+}
+
+static bool has_changed(const struct trend *t, const struct series *s)
+{
+	size_t first = 0;
+
+	while (first < t->checks->len && !is_loaded(t, first))
+		first++;
+	for (size_t i = first; i < t->checks->len; i++)
+		if (is_loaded(t, i) && s->values[i] != s->values[first])
+			return true;
+	return false;
+}
+
+/* ---- text: plots ---- */
+
+/* Returns the worst value of a range: the highest for findings, the lowest for tolerances. */
+static int32_t worst_of(const int32_t *values, size_t from, size_t to, bool more_is_worse)
+{
+	int32_t worst = ABSENT;
+
+	for (size_t i = from; i < to; i++)
+		if (values[i] != ABSENT && (worst == ABSENT || (values[i] > worst) == more_is_worse))
+			worst = values[i];
+	return worst;
+}
+
+/* Returns one of eight bars: the lowest for 0, the highest for `top`. */
+static const char *bar(int32_t value, int32_t top)
+{
+	static const char *const blocks[] = {"\xe2\x96\x81", "\xe2\x96\x82", "\xe2\x96\x83",
+	                                     "\xe2\x96\x84", "\xe2\x96\x85",
+	                                     "\xe2\x96\x86", "\xe2\x96\x87", "\xe2\x96\x88"};
+	static const char *const plain[] = {"_", ".", ":", "-", "=", "+", "*", "#"};
+	int64_t height = value == TOLERATES_ANY ? 7 :
+	                 value <= 0             ? 0 :
+	                                          1 + (int64_t)(value - 1) * 6 / top;
+
+	if (value == ABSENT)
+		return "?";
+	if (value < 0)
+		return "x";
+	if (value == top)
+		height = 7;
+	return (strcmp(nl_langinfo(CODESET), "UTF-8") ? plain : blocks)[height];
+}
+
+static void add_plot(struct strbuf *sb, const int32_t *values, size_t n, bool more_is_worse)
+{
+	size_t columns = n < COLUMNS ? n : COLUMNS;
+	int32_t top = 1;
+	for (size_t i = 0; i < n; i++)
+		if (values[i] != ABSENT && values[i] != TOLERATES_ANY && values[i] > top)
+			top = values[i];
+
+	for (size_t i = 0; i < columns; i++)
+		sb_add(sb,
+		       bar(worst_of(values, i * n / columns, (i + 1) * n / columns, more_is_worse), top));
+}
+
+static void add_value(struct strbuf *sb, int32_t value)
+{
+	char digits[16];
+
+	sb_add(sb, value == ABSENT ? "absent" : tolerance_text(value, digits));
+}
+
+static void add_plot_row(struct trend *t, const char *name, const int32_t *values,
+                         bool more_is_worse)
+{
+	struct answer_form *a = &t->form;
+
+	answer_row(a);
+	answer_cell(a, TONE_PLAIN, "%s", name);
+	answer_cell(a, TONE_PLAIN, "%s",
+	            TEXT(&a->arena, add_plot, values, t->checks->len, more_is_worse));
+	const size_t n = t->checks->len;
+	const int32_t shown[] = {values[0], worst_of(values, 0, n, more_is_worse), values[n - 1]};
+
+	ARRAY_EACH(value, shown, COUNT_OF(shown))
+		answer_cell(a, TONE_PLAIN, "%s", TEXT(&a->arena, add_value, *value));
+}
+
+static void add_finding_plots(struct trend *t)
+{
+	static const char *const names[] = {"errors", "warnings", "notes"};
+	int32_t *values = arena_alloc(&t->arena, t->checks->len * sizeof(*values));
+
+	for (size_t k = 0; k < COUNT_OF(names); k++) {
+		bool is_shown = !k || t->form.is_verbose;
+
+		VEC_EACH(c, t->checks) {
+			const uint64_t counts[] = {c->errors, c->warnings, c->notes};
+
+			values[c - t->checks->at] = (int32_t)MIN(counts[k], (uint64_t)INT32_MAX - 1);
+			is_shown |= counts[k] > 0;
+		}
+		if (is_shown)
+			add_plot_row(t, names[k], values, true);
+	}
+}
+
+/* Reads and data are only news if they differ from the writes of the same service and level. */
+static bool is_news(const struct trend *t, const struct series *s)
+{
+	const uint32_t at = table_first(&t->series, series_key(s->service, "writes", s->level));
+	const struct series *writes = at == TABLE_END ? s : &t->all.at[table_value(&t->series, at)];
+
+	if (!has_changed(t, s))
+		return false;
+	return writes == s ||
+	       memcmp(writes->values, s->values, t->checks->len * sizeof(*s->values)) != 0;
+}
+
+/* Names and messages are cleaned, because the journal may come from somebody else. */
+static const char *name_series(struct answer_form *a, const struct series *s)
+{
+	if (!strcmp(s->target, "writes"))
+		return answer_text(a, "{text %s} failures that {text %s} survives", s->level, s->service);
+	return answer_text(a, "{text %s} failures that {text %s} survives ({text %s})", s->level,
+	                   s->service, s->target);
+}
+
+static void add_plots(struct trend *t)
+{
+	struct answer_form *a = &t->form;
+
+	VEC_EACH(s, &t->all)
+		if (a->is_verbose || is_news(t, s))
+			vec_push(&t->shown, s);
+	const size_t n = answer_limit(a, t->shown.len, SERIES_SHOWN);
+
+	answer_column(a, COLUMN_OF_WORDS, "Number of");
+	answer_column(a, COLUMN_OF_WORDS, "Trend");
+	answer_column(a, COLUMN_OF_AMOUNTS, "First check");
+	answer_column(a, COLUMN_OF_AMOUNTS, "Worst");
+	answer_column(a, COLUMN_OF_AMOUNTS, "Latest");
+	add_finding_plots(t);
+	ARRAY_EACH(s, t->shown.at, n)
+		add_plot_row(t, name_series(a, *s), (*s)->values, false);
+	answer_add_rest(a, t->shown.len - n, "tolerance", "tolerances");
+}
+
+/* ---- text: history ---- */
+
+/* Lists the findings of a check that another one doesn't have. */
+static void list_findings(struct trend *t, size_t check, size_t other, const char *what,
+                          change_texts *ret)
+{
+	VEC_EACH(f, &t->checks->at[check].findings)
+		if (table_first(&t->findings, finding_key(other, f)) == TABLE_END)
+			vec_push(ret, answer_text(&t->form, "%s: {text %s}[{text %s}] {text %s}", what,
+			                          f->severity, f->code, f->message));
+}
+
+/* Returns the last earlier check that could load the file, or SIZE_MAX. */
+static size_t find_loaded_before(const struct trend *t, size_t i)
+{
+	while (i-- && !is_loaded(t, i))
+		;
+	return i;
+}
+
+static void list_tolerance_changes(struct trend *t, size_t i, change_texts *ret)
+{
+	struct answer_form *a = &t->form;
+	const size_t before = find_loaded_before(t, i);
+
+	if (before == SIZE_MAX || !is_loaded(t, i))
+		return;
+	VEC_EACH(s, &t->shown)
+		if ((*s)->values[i] != (*s)->values[before])
+			vec_push(ret, answer_text(a, "%s: %s, was %s", name_series(a, *s),
+			                          TEXT(&a->arena, add_value, (*s)->values[i]),
+			                          TEXT(&a->arena, add_value, (*s)->values[before])));
+}
+
+/* Edits come before their effects, and are only listed if they have any. */
+static void list_changes(struct trend *t, size_t i, change_texts *ret)
+{
+	CLEANUP(vec_release) change_texts effects = {0};
+
+	list_findings(t, i, i - 1, "new", &effects);
+	if (i)
+		list_findings(t, i - 1, i, "gone", &effects);
+	list_tolerance_changes(t, i, &effects);
+	const size_t before = effects.len && is_loaded(t, i) ? find_loaded_before(t, i) : SIZE_MAX;
+
+	if (!i)
+		vec_push(ret, "first check");
+	if (before != SIZE_MAX)
+		list_recorded_edits(&t->form, &t->checks->at[before], &t->checks->at[i], ret);
+	VEC_EACH(text, &effects)
+		vec_push(ret, *text);
+}
+
+static const char *short_commit(struct answer_form *a, const struct saved_check *c)
+{
+	return answer_text(a, "{text %s}", arena_printf(&a->arena, "%.*s", SHORT_COMMIT, c->commit));
+}
+
+static void add_history_rows(struct answer_form *a, const struct saved_check *c,
+                             const change_texts *changes, bool has_commits)
+{
+	const size_t shown = answer_limit(a, changes->len, CHANGES_SHOWN);
+	const enum check_result result = result_of(c);
+
+	for (size_t i = 0; i < shown; i++) {
+		answer_row(a);
+		answer_cell(a, TONE_PLAIN, "%s", i ? "" : TEXT(&a->arena, sb_add_moment, c->at));
+		if (has_commits)
+			answer_cell(a, TONE_PLAIN, "%s", i ? "" : short_commit(a, c));
+		answer_cell(a, result_words[result].tone, "%s", i ? "" : result_words[result].word);
+		answer_cell(a, TONE_PLAIN, "%s", changes->at[i]);
+	}
+	answer_add_rest(a, changes->len - shown, "change", "changes");
+}
+
+/* Lists the checks with changes, the newest first. */
+static void add_history(struct trend *t)
+{
+	struct answer_form *a = &t->form;
+	size_t left = t->checks->len, shown = 0;
+	bool has_commits = false;
+
+	VEC_EACH(c, t->checks)
+		has_commits |= *c->commit != '\0';
+	if (has_commits)
+		answer_headings(a, "Checked", "Commit", "Result");
+	else
+		answer_headings(a, "Checked", "Result");
+	answer_column(a, COLUMN_OF_WORDS, "Changes");
+	while (left && (shown < CHECKS_SHOWN || a->is_verbose)) {
+		CLEANUP(vec_release) change_texts changes = {0};
+
+		list_changes(t, --left, &changes);
+		add_history_rows(a, &t->checks->at[left], &changes, has_commits);
+		shown += changes.len > 0;
+	}
+	answer_add_rest(a, left, "check", "checks");
+}
+
+static void add_trend_headline(struct trend *t)
+{
+	static const char *const headlines[] = {
+		[SURVIVES] = "all survival requirements have been met since %s.",
+		[FAILS] = "a 'survive' requirement has not been met since %s.",
+		[BROKEN] = "the file has not loaded since %s.",
+	};
+	struct answer_form *a = &t->form;
+	const struct saved_check *first = t->checks->at, *last = first + t->checks->len - 1;
+	const struct saved_check *since = last, *met = NULL;
+	const enum check_result result = result_of(last);
+
+	while (since > first && result_of(since - 1) == result)
+		since--;
+	answer_headline(a, result_words[result].word, result_words[result].tone, headlines[result],
+	                since == first ? "the first check" : TEXT(&a->arena, sb_add_moment, since->at));
+	answer_line(a, LABEL_OVERALL, "{count %zu|check|checks}, the latest on %s", t->checks->len,
+	            TEXT(&a->arena, sb_add_moment, last->at));
+	VEC_EACH(c, t->checks)
+		if (result_of(c) == SURVIVES)
+			met = c;
+	if (met && met != last)
+		answer_line(a, LABEL_EARLIER, *met->commit ? "last met on %s, in %s" : "last met on %s%s",
+		            TEXT(&a->arena, sb_add_moment, met->at), short_commit(a, met));
+}
+
+static void add_missed_requirements(struct answer_form *a, const struct saved_check *c)
+{
+	size_t shown = 0;
+
+	VEC_EACH(f, &c->findings) {
+		if (!is_survival_error(f))
+			continue;
+		if (shown++ == MISSES_SHOWN && !a->is_verbose) {
+			answer_line(a, LABEL_MORE, "--verbose explains the other errors");
+			return;
+		}
+		if (f->requirement && *f->requirement && !strncmp(f->code, "FL2", 3))
+			answer_line(a, LABEL_MISSED, "'survive: {text %s}' of {text %s}", f->requirement,
+			            f->service);
+		answer_line(a, LABEL_WHY, "{text %s}", f->message);
+		if (f->reason && *f->reason)
+			answer_detail(a, "{text %s}", f->reason);
+	}
+}
+
+/* If all requirements are met now, says why the last check that missed one did. */
+static void add_last_miss(struct answer_form *a, const check_list *checks)
+{
+	if (result_of(&checks->at[checks->len - 1]) != SURVIVES)
+		return;
+	for (size_t i = checks->len; i-- > 0;)
+		VEC_EACH(f, &checks->at[i].findings) {
+			if (!is_survival_error(f) || !f->reason || !*f->reason)
+				continue;
+			answer_line(a, LABEL_EARLIER, "{text %s}", f->message);
+			answer_detail(a, "{text %s}", f->reason);
+			return;
+		}
+}
+
+static void print_trend(FILE *out, struct trend *t, const char *file, struct text_look look)
+{
+	if (t->checks->len) {
+		add_trend_headline(t);
+		add_missed_requirements(&t->form, &t->checks->at[t->checks->len - 1]);
+		add_last_miss(&t->form, t->checks);
+		add_plots(t);
+		answer_print_table(out, &t->form, look);
+		add_history(t);
+	} else {
+		answer_headline(&t->form, "unknown", TONE_WARNING, "{file %s} has no recorded checks.",
+		                file);
+		answer_line(&t->form, LABEL_FIRST, "run 'faultline check --record' after each change");
+	}
+	answer_print(out, &t->form, look);
+}
+
+/* ---- CSV and JSON ---- */
+
+static const struct report_column finding_columns[] = {
+	{.key = "code"}, {.key = "severity"}, {.key = "service"}, {.key = "groups"}, {.key = "message"},
+};
+
+static bool same_at(const struct saved_check *c, size_t i, size_t k, bool target_too)
+{
+	const struct saved_tolerance *a = &c->tolerances.at[i], *b = &c->tolerances.at[k];
+
+	return !strcmp(a->service, b->service) && (!target_too || !strcmp(a->target, b->target));
+}
+
+/* Writes the tolerances as nested objects. They are sorted, so a new name closes the open ones. */
+static void json_tolerances(struct json *j, const struct saved_check *c)
+{
+	json_open_array(j, "services");
+	for (size_t i = 0; i < c->tolerances.len; i++) {
+		const struct saved_tolerance *k = &c->tolerances.at[i];
+		bool last = i + 1 == c->tolerances.len;
+
+		if (!i || !same_at(c, i - 1, i, false))
+			json_add(j, "{name: %s, tolerance: {", k->service);
+		if (!i || !same_at(c, i - 1, i, true))
+			json_open_object(j, k->target);
+		json_tolerance(j, k->level, k->value);
+		if (last || !same_at(c, i, i + 1, true))
+			json_close(j);
+		if (last || !same_at(c, i, i + 1, false)) {
+			json_close(j);
+			json_close(j);
+		}
+	}
+	json_close(j);
+}
+
+static void trend_json(FILE *out, const char *file, const check_list *checks)
+{
+	struct json j = json_report(out, file);
+
+	json_open_array(&j, "checks");
+	VEC_EACH(c, checks) {
+		CLEANUP(sb_release) struct strbuf at = {0};
+
+		sb_add_utc(&at, c->at);
+		json_add(&j, "{at: %s, commit: ?%s, sha256: %s, survivable: !%d, errors: %jd, "
+		         "warnings: %jd, notes: %jd", sb_text(&at), *c->commit ? c->commit : NULL,
+		         c->file.hash, result_of(c) == SURVIVES, c->errors, c->warnings, c->notes);
+		struct rows_out rows = rows_json(&j, "findings", finding_columns, COUNT_OF(finding_columns));
+
+		VEC_EACH(f, &c->findings)
+			rows_add(&rows, NULL, "%s, %s, ?%s, %jd, %s", f->code, f->severity, f->service,
+			         f->shards, f->message);
+		rows_done(&rows);
+		json_tolerances(&j, c);
+		json_close(&j);
+	}
+	json_end(&j);
+}
+
+static const struct report_column tolerance_columns[] = {
+	{.key = "at"}, {.key = "commit"}, {.key = "survivable"},
+	{.key = "errors"}, {.key = "warnings"}, {.key = "notes"},
+	{.key = "service", .quoted = true}, {.key = "target", .quoted = true},
+	{.key = "level", .quoted = true}, {.key = "tolerance"},
+};
+
+/* Adds a tolerance of a check. `k` is NULL if the check has none. */
+static void add_tolerance(struct rows_out *rows, const struct saved_check *c,
+                          const struct saved_tolerance *k)
+{
+	struct value *v = rows_next(rows);
+
+	sb_add_utc(value_sb(v), c->at);
+	v = values_set(v + 1, NULL, "?%s, !%d, %jd, %jd, %jd", c->commit, result_of(c) == SURVIVES,
+	               c->errors, c->warnings, c->notes);
+	if (!k)
+		return;
+	v = values_set(v, NULL, "%s, %s, %s", k->service, k->target, k->level);
+	if (k->value != TOLERATES_ANY)
+		value_int(v, k->value);
+}
+
+bool trend_print(FILE *out, enum format format, const char *file, const check_list *checks,
+                 struct text_look look)
+{
+	if (format == FORMAT_JSON) {
+		trend_json(out, file, checks);
+	} else if (format == FORMAT_CSV) {
+		struct rows_out rows = rows_csv(out, tolerance_columns, COUNT_OF(tolerance_columns));
+
+		VEC_EACH(c, checks) {
+			VEC_EACH(k, &c->tolerances)
+				add_tolerance(&rows, c, k);
+			if (!c->tolerances.len)
+				add_tolerance(&rows, c, NULL);
+		}
+		rows_done(&rows);
+	} else {
+		struct trend t = {.form = answer_for(NULL, look), .checks = checks};
+		bool ok = collect_values(&t);
+
+		if (ok)
+			print_trend(out, &t, file, look);
+		answer_release(&t.form);
+		free_all(t.all.at, t.shown.at);
+		table_release(&t.series);
+		table_release(&t.findings);
+		arena_release(&t.arena);
+		return ok;
+	}
+	return true;
+}

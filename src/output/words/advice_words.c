@@ -1,0 +1,273 @@
+/* advice_words - a piece of advice as lines */
+#include "output/words/advice_words.h"
+
+#include "base/text.h"
+#include "model/level_names.h"
+#include "model/offers.h"
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+
+enum { STEPS_SHOWN = 4, NOTES_SHOWN = 2 /* of each kind */ };
+
+/* ---- edits ---- */
+
+/* Adds `n` settings of one service. */
+static void add_settings(struct strbuf *sb, const struct model *m, const struct setting_edit *all,
+                         size_t n)
+{
+	sb_add(sb, "set ");
+	for (size_t i = 0; i < n; i++) {
+		if (i)
+			sb_add(sb, i + 1 < n ? ", " : " and ");
+		sb_add_phrase(sb, m, "'{text %s}: {text %s}'", all[i].key, all[i].value);
+		if (*all[i].replaces)
+			sb_add_phrase(sb, m, " in place of '{text %s}'", all[i].replaces);
+	}
+	sb_add_phrase(sb, m, " for {service %u}", all->service);
+}
+
+void sb_add_setting_edit(struct strbuf *sb, const struct model *m,
+                         const struct setting_edit *setting)
+{
+	add_settings(sb, m, setting, 1);
+}
+
+static bool has_new_system(const struct advice *a, uint32_t service)
+{
+	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
+		if (setting->service == service && !strcmp(setting->key, "system"))
+			return true;
+	return false;
+}
+
+static const char *name_new_member(const struct advice *a, uint32_t service, uint8_t role)
+{
+	const struct service *sv = &a->model->services[service];
+
+	if (role == ROLE_WITNESS)
+		return "a witness";
+	if (role == ROLE_ARBITER)
+		return "an arbiter";
+	if (only_adds_backups(sv) && !has_new_system(a, service))
+		return "a backup";
+	return sv->sem.min_fragments ? "a replica" : "an instance";
+}
+
+static void add_destination(struct strbuf *sb, const struct advice *a, size_t edit)
+{
+	const domain_id around = parent_of_new_machine(a, edit);
+	const bool is_further = edit && parent_of_new_machine(a, edit - 1) == around &&
+	                        a->change.edits[edit - 1].to != a->change.edits[edit].to;
+
+	if (around == NO_DOMAIN)
+		add_plain_place(sb, a->model, a->change.edits[edit].to);
+	else
+		sb_add(sb, is_further ? "another new machine" : "a new machine");
+	if (around != NO_DOMAIN && around != ROOT)
+		sb_add_phrase(sb, a->model, " in {domain %u}", around);
+}
+
+static void add_edit(struct strbuf *sb, const struct advice *a, size_t i)
+{
+	const struct model *m = a->model;
+	const struct replica_edit *edit = &a->change.edits[i];
+
+	if (edit->from == edit->to) {
+		sb_add_phrase(sb, m, "set 'role: %s' for {whose %u} on ", role_info[edit->role].name,
+		              edit->shard);
+	} else if (edit->from == NO_DOMAIN) {
+		sb_add_phrase(sb, m, "add %s of {whose %u} %s ",
+		              name_new_member(a, model_service_of(m, edit->shard), edit->role), edit->shard,
+		              is_machine_or_part(m, edit->to) ? "on" : "in");
+	} else {
+		sb_add_phrase(sb, m, "move {whose %u} from ", edit->shard);
+		add_plain_place(sb, m, edit->from);
+		sb_add(sb, " to ");
+	}
+	add_destination(sb, a, i);
+}
+
+/* ---- what is lacking ---- */
+
+static void add_lacking(struct strbuf *sb, const struct advice *a)
+{
+	static const char *const next[] = {"a", "a second", "a third"};
+	const struct lacking_domains *x = &a->lacking;
+	const uint32_t has = a->model->level_count[x->level];
+
+	if (x->count > 1)
+		sb_add_phrase(sb, a->model, "%u more {kinds %u}", x->count, x->level);
+	else if (a->model->level_count[x->level - 1] > 1 && x->inside != ROOT)
+		sb_add_phrase(sb, a->model, "a new {kind %u} in {place %u}", x->level, x->inside);
+	else
+		sb_add_phrase(sb, a->model, "%s {kind %u}", has < COUNT_OF(next) ? next[has] : "one more",
+		              x->level);
+	sb_add_phrase(sb, a->model, " for {service %u}", x->service);
+	if (a->model->services[x->service].nshards > 1) /* the numbers are those of one shard */
+		return;
+	if (x->new_replicas > 1)
+		sb_addf(sb, ", to add %u replicas", x->new_replicas);
+	else if (x->new_replicas)
+		sb_addf(sb, ", to add %s", name_new_member(a, x->service, x->role));
+	if (x->moves)
+		sb_add_phrase(sb, NULL, "%s move {count %u|replica|replicas}",
+		              x->new_replicas ? " and" : ", to", x->moves);
+}
+
+/* ---- one piece ---- */
+
+static void add_actions(struct strbuf *sb, const struct advice *a)
+{
+	CLEANUP(vec_release) place_list places = step_places(a->steps);
+
+	if (a->nsteps > 1 || a->steps->actions->verb != VERB_HEAL) {
+		sb_add_sequence(sb, a->model, a->steps, a->nsteps);
+		return;
+	}
+	sb_add(sb, "bring back ");
+	sb_add_places(sb, a->model, places.at, (uint32_t)places.len);
+}
+
+void sb_add_advice_options(struct strbuf *sb, const struct advice *a)
+{
+	ARRAY_EACH(word, a->options, a->noptions) {
+		if (word > a->options)
+			sb_addc(sb, ' ');
+		sb_add_shell_word(sb, *word, "_-./:@");
+	}
+}
+
+static void push_line(advice_lines *lines, const char *label, const char *text)
+{
+	vec_push(lines, (struct diag_line){label, text});
+}
+
+static void list_settings(struct arena *arena, const struct advice *a, advice_lines *ret)
+{
+	const struct setting_edit *all = a->change.settings;
+
+	for (size_t first = 0, end = 0; first < a->change.nsettings; first = end) {
+		while (end < a->change.nsettings && all[end].service == all[first].service)
+			end++;
+		const char *text = TEXT(arena, add_settings, a->model, all + first, end - first);
+		if (a->kind == ADVICE_ACCEPTS)
+			text = arena_printf(arena, "to accept the risk, %s", text);
+		push_line(ret, NULL, text);
+	}
+}
+
+void list_advice_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
+{
+	const size_t n = a->change.nedits, shown = n > most ? most - 1 : n;
+
+	if (a->kind == ADVICE_LACKS)
+		push_line(ret, NULL, TEXT(arena, add_lacking, a));
+	if (a->nsteps)
+		push_line(ret, NULL, TEXT(arena, add_actions, a));
+	list_settings(arena, a, ret);
+	for (size_t i = 0; i < shown; i++)
+		push_line(ret, NULL, TEXT(arena, add_edit, a, i));
+	if (shown < n)
+		push_line(ret, NULL,
+		          arena_printf(arena, "%zu more edits, which --format json lists", n - shown));
+}
+
+void list_advice_notes(struct arena *arena, const struct advice *a, advice_lines *ret)
+{
+	static const char *const labels[ADVICE_NOTE_KINDS] = {"how", "if", "cost", "remains"};
+
+	for (enum advice_note_kind kind = 0; kind < ADVICE_NOTE_KINDS; kind++) {
+		size_t n = 0;
+
+		ARRAY_EACH(note, a->notes, a->nnotes)
+			if (note->kind == kind && (kind != NOTE_REMAINS || ++n <= NOTES_SHOWN + 1))
+				push_line(ret, labels[kind], note->text);
+		if (n > NOTES_SHOWN + 1)
+			ret->at[ret->len - 1].text = arena_printf(arena, "%zu more", n - NOTES_SHOWN);
+	}
+}
+
+void sb_add_advice(struct strbuf *sb, const struct advice *a)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) advice_lines lines = {0};
+
+	list_advice_steps(&arena, a, STEPS_SHOWN, &lines);
+	list_advice_notes(&arena, a, &lines);
+	if (a->kind == ADVICE_LACKS)
+		sb_add(sb, "get ");
+	VEC_EACH(line, &lines) {
+		if (line > lines.at)
+			sb_add(sb, "; ");
+		if (line->label)
+			sb_addf(sb, "%s: ", line->label);
+		sb_add(sb, line->text);
+	}
+}
+
+void answer_add_advice_notes(struct answer_form *form, const struct advice *a)
+{
+	CLEANUP(vec_release) advice_lines notes = {0};
+
+	list_advice_notes(&form->arena, a, &notes);
+	VEC_EACH(note, &notes)
+		answer_detail(form, "%s: %s", note->label, note->text);
+}
+
+struct advice advice_on_listed_machines(struct arena *arena, const struct advice *a)
+{
+	CLEANUP(vec_release) VEC(struct advice_note) notes = {0};
+	CLEANUP(vec_release) place_list shared = {0};
+	struct advice listed = *a;
+
+	for (size_t i = 0; i < a->change.nedits; i++)
+		if (parent_of_new_machine(a, i) != NO_DOMAIN)
+			vec_push(&shared, a->change.edits[i].to);
+	if (!shared.len)
+		return listed;
+	const char *names = TEXT(arena, sb_add_places, a->model, shared.at, (uint32_t)shared.len);
+	ARRAY_EACH(note, a->notes, a->nnotes)
+		vec_push(&notes, *note);
+	vec_push(&notes, (struct advice_note){
+						 NOTE_COST, arena_printf(arena, "other services also run on %s", names)});
+	listed.needs_new_machine = NULL;
+	listed.notes = ARENA_COPY(arena, &notes);
+	listed.nnotes = notes.len;
+	return listed;
+}
+
+/* ---- the advice of a finding ---- */
+
+static void list_piece(struct arena *arena, const struct advice *a, advice_lines *ret)
+{
+	const size_t first = ret->len;
+
+	list_advice_steps(arena, a, STEPS_SHOWN, ret);
+	for (size_t i = first; i < ret->len; i++)
+		ret->at[i].label = "and";
+	if (a->kind == ADVICE_LACKS)
+		ret->at[first].label = "lacks";
+	else
+		ret->at[first].label = first ? "or" : "fix";
+	list_advice_notes(arena, a, ret);
+}
+
+void set_advice_of_finding(struct arena *arena, const struct advice_set *set, struct diag *d)
+{
+	CLEANUP(vec_release) advice_lines lines = {0};
+
+	ARRAY_EACH(a, set->at, set->n)
+		list_piece(arena, a, &lines);
+	if (d->severity > SEVERITY_NOTE && set->ran_out)
+		push_line(&lines, "not tried", "fixes take too long here; 'faultline suggest' tries more");
+	else if (d->severity > SEVERITY_NOTE && !set->n)
+		push_line(&lines, "no fix",
+		          "none of the moves, replicas and settings that were tried helps");
+	d->hint = lines.len ? lines.at->text : NULL;
+	if (set->n)
+		d->hint = TEXT(arena, sb_add_advice, set->at);
+	d->alternative = set->n > 1 ? TEXT(arena, sb_add_advice, &set->at[set->n - 1]) : NULL;
+	push_line(&lines, NULL, NULL);
+	d->advice = arena_copy(arena, set, sizeof(*set));
+	d->advice_lines = ARENA_COPY(arena, &lines);
+}

@@ -1,0 +1,232 @@
+/* forecast_words - conditions as labels of places, as counts of shards, and as cells of services */
+#include "output/words/forecast_words.h"
+
+#include "base/text.h"
+#include "output/words/phrases.h"
+#include "output/words/rough_time.h"
+#include "output/words/unit_words.h"
+
+/* ---- the label of a place ---- */
+
+void sb_add_failure_label(struct strbuf *sb, const struct model *m,
+                          const struct forecast_total *total, int form)
+{
+	/* Even the shortest labels must not read as the present state. */
+	static const char *const labels[CONDITIONS][LABEL_FORMS] = {
+		[CONDITION_PAUSE] = {"would pause", "would pause", "would pause"},
+		[CONDITION_SOME_REQUESTS_FAIL] = {"would fail some requests", "some would fail", "some fail?"},
+		[CONDITION_MAY_LOSE_WRITES] = {"may lose writes", "may lose writes", "may lose"},
+		[CONDITION_LOST_WRITES] = {"would lose writes", "loses writes", "would lose"},
+		[CONDITION_DOWN] = {"would stop", "would stop", "would stop"},
+		[CONDITION_SPLIT_BRAIN] = {"would cause a split brain", "split brain?", "split?"},
+		[CONDITION_DATA_OFFLINE] = {"would take data offline", "data offline?", "offline?"},
+		[CONDITION_DATA_LOST] = {"would lose data", "data lost?", "data lost?"},
+	};
+	const enum condition c = condition_of_total(total);
+	const bool has_amount = form < LABEL_FORMS - 1;
+
+	if (!is_problem(c)) {
+		sb_add(sb, are_all_out(total) ? "" : NO_OUTAGE);
+		return;
+	}
+	sb_add(sb, labels[c][form]);
+	if (c == CONDITION_PAUSE && has_amount && total->pause != DURATION_NONE)
+		sb_add_phrase(sb, m, " {rough %jd}", total->pause);
+	if (c == CONDITION_DOWN && has_amount)
+		sb_addf(sb, " %u", total->count[DAMAGE_STOP]);
+	if (c == CONDITION_DOWN && form == 0)
+		sb_addf(sb, " %s", shard_word(m, total->count[DAMAGE_STOP] != 1));
+}
+
+void sb_add_failure_label_within(struct strbuf *sb, const struct model *m,
+                                 const struct forecast_total *total, int cells)
+{
+	CLEANUP(sb_release) struct strbuf label = {0};
+
+	for (int form = 0; form < LABEL_FORMS; form++) {
+		sb_clear(&label);
+		sb_add_failure_label(&label, m, total, form);
+		if (text_cells(sb_text(&label)) <= cells)
+			break;
+	}
+	sb_add(sb, sb_text(&label));
+}
+
+/* ---- lists ---- */
+
+/* Items go into a list until the first one that doesn't fit. */
+struct fitted_list { struct strbuf *sb; int cells; };
+
+static void add_item(struct fitted_list *list, const struct strbuf *item)
+{
+	list->cells -= text_cells(sb_text(item));
+	if (list->cells >= 0)
+		sb_add(list->sb, sb_text(item));
+}
+
+/* ---- counts of shards ---- */
+
+struct shard_count {
+	uint32_t n;
+	const char *one, *many;
+	duration time;                  /* follows them if it is known */
+	const char *without_time;       /* follows them otherwise */
+};
+
+static void add_shard_count(struct strbuf *sb, const struct shard_count *count, bool has_time)
+{
+	sb_add(sb, count->n == 1 ? count->one : count->many);
+	if (has_time && count->time && count->time != DURATION_NONE)
+		sb_add_phrase(sb, NULL, " {exact %jd}", count->time);
+	else if (count->without_time)
+		sb_add(sb, count->without_time);
+}
+
+/* Returns whether all of it fits. The first item is added in any case. */
+static bool add_shard_counts(struct strbuf *sb, const struct model *m,
+                             const struct forecast_total *total, bool has_times, int cells)
+{
+	const uint32_t *n = total->count;
+	const struct shard_count counts[] = {
+		{n[DAMAGE_DATA_LOST], "loses its data", .many = "lose their data"},
+		{n[DAMAGE_NO_DATA] - n[DAMAGE_DATA_LOST], "has data offline", .many = "have data offline"},
+		{n[DAMAGE_SPLIT], "has a split brain", .many = "have a split brain"},
+		{n[DAMAGE_STOP_WITH_DATA], "stops", .many = "stop"},
+		{n[DAMAGE_WRITES_LOST], "loses writes", .many = "lose writes"},
+		{n[DAMAGE_WRITES_AT_RISK], "may lose", "may lose", total->rpo, " writes"},
+		{n[DAMAGE_SOME_REQUESTS], "fails some requests", .many = "fail some requests"},
+		{n[DAMAGE_PAUSE], "pauses", "pause", .time = rough_time(m, total->pause)},
+	};
+	struct fitted_list list = {sb, cells};
+
+	ARRAY_EACH(count, counts, COUNT_OF(counts)) {
+		CLEANUP(sb_release) struct strbuf item = {0};
+
+		if (!count->n)
+			continue;
+		if (sb->len)
+			sb_addf(&item, ", %u ", count->n);
+		else
+			sb_addf(&item, "%u %s ", count->n, shard_word(m, count->n != 1));
+		add_shard_count(&item, count, has_times);
+		add_item(&list, &item);
+		if (!sb->len)
+			sb_add(sb, sb_text(&item));
+	}
+	return list.cells >= 0;
+}
+
+void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
+                        const struct forecast_total *total, int cells)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	if (!add_shard_counts(&text, m, total, true, cells)) {
+		sb_clear(&text);
+		add_shard_counts(&text, m, total, false, cells);
+	}
+	if (text.len)
+		sb_add(sb, sb_text(&text));
+	else
+		sb_add(sb, are_all_out(total) ? NO_CHANGE : NO_OUTAGE);
+}
+
+/* ---- a service ---- */
+
+static void add_word(struct strbuf *sb, const struct model *m, const struct service_condition *of,
+                     enum condition c, enum mood mood)
+{
+	const struct condition_details details = {
+		.pause = of->pause, .rpo = of->rpo, .slower = of->slower, .waits_for = of->waits_for};
+
+	if (mood == MOOD_IS)
+		sb_add_condition(sb, m, c, &details);
+	else
+		sb_add_future_condition(sb, m, c, &details);
+}
+
+void sb_add_service_word(struct strbuf *sb, const struct model *m,
+                         const struct service_condition *c, enum mood mood)
+{
+	add_word(sb, m, c, c->worst, mood);
+}
+
+static void add_shards_with_worst(struct fitted_list *list, const struct service *sv,
+                                  const struct service_condition *c)
+{
+	CLEANUP(sb_release) struct strbuf part = {0}, unit = {0}, others = {0};
+	const uint32_t more = c->stopped > c->nworst ? c->stopped - c->nworst : 0;
+
+	if (c->nworst == c->nshards)
+		return;
+	if (c->worst == CONDITION_PAUSE || c->worst == CONDITION_OVERLOADED)
+		return; /* find_service_conditions() knows these only for a whole service */
+	sb_addf(&part, " in %u of %u", c->nworst, c->nshards);
+	sb_add_phrase(&unit, NULL, " {text %s}", unit_word(sv, true));
+	if (more)
+		sb_addf(&others, ", %u more %s", more, more == 1 ? "stops" : "stop");
+	add_item(list, &part);
+	if (text_cells(sb_text(&unit)) + text_cells(sb_text(&others)) <= list->cells)
+		add_item(list, &unit);
+	add_item(list, &others);
+}
+
+static void add_further_word(struct fitted_list *list, const struct model *m,
+                             const struct service_condition *of, enum condition c, enum mood mood)
+{
+	CLEANUP(sb_release) struct strbuf item = {0};
+
+	sb_add(&item, ", ");
+	add_word(&item, m, of, c, mood);
+	add_item(list, &item);
+}
+
+void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
+                           const struct service_condition *c, enum mood mood, int cells)
+{
+	struct fitted_list list = {sb, cells};
+
+	add_shards_with_worst(&list, &m->services[service], c);
+	if (c->worst >= CONDITION_DATA_OFFLINE)
+		return;
+	if (is_problem(c->requests) && c->requests != c->worst)
+		add_further_word(&list, m, c, c->requests, mood);
+	if (is_problem(c->data) && c->data != c->worst)
+		add_further_word(&list, m, c, c->data, mood);
+	if (c->pause && c->requests != CONDITION_PAUSE && !is_outage(c->worst))
+		add_further_word(&list, m, c, CONDITION_PAUSE, mood);
+}
+
+void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
+                           const struct service_change *change, int cells)
+{
+	const struct service_condition then = news_of_change(change);
+	const size_t start = sb->len;
+
+	if (change->trend == TREND_SAME) {
+		sb_add(sb, NO_CHANGE);
+		return;
+	}
+	if (change->trend == TREND_RUNS_AGAIN && !is_problem(then.worst)) {
+		sb_add(sb, "runs again");
+		return;
+	}
+	sb_add_service_word(sb, m, &then, MOOD_WOULD);
+	cells -= text_cells(sb_text(sb) + start);
+	sb_add_service_extent(sb, m, service, &then, MOOD_WOULD, cells);
+}
+
+enum condition sb_add_new_problems(struct strbuf *sb, const struct model *m,
+                                   const struct service_change *all)
+{
+	CLEANUP(free_pointer) trouble_set *added = xcalloc(m->nservices + 1ul, sizeof(*added));
+	enum condition worst = CONDITION_RUNNING;
+
+	for (uint32_t service = 0; service < m->nservices; service++) {
+		added[service] = all[service].added & ~RESERVE_TROUBLES;
+		worst = worse_condition(worst, condition_of(added[service]));
+	}
+	if (is_problem(worst))
+		sb_add_overall(sb, m, added, MOOD_WOULD);
+	return worst;
+}

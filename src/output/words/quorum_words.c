@@ -1,0 +1,121 @@
+/* quorum_words - the texts of the columns Quorum and Data. */
+#include "output/words/quorum_words.h"
+
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+#include "output/words/vocabulary.h"
+
+/* ---- Quorum ---- */
+
+/* Adds "12 drives" or "1 region". */
+static void add_domains(struct strbuf *sb, const struct model *m, uint32_t n, uint8_t level)
+{
+	sb_addf(sb, "%u ", n);
+	sb_add_level_word(sb, m, level, n != 1);
+}
+
+static void add_primary(struct strbuf *sb, const struct quorum_count *q)
+{
+	if (!q->up)
+		sb_add(sb, "primary down");
+	else if (!q->standbys)
+		sb_add(sb, "primary only");
+	else
+		sb_addf(sb, "primary + %u", q->standbys);
+}
+
+/* Adds the first number with its unit: "2 in sync". */
+static void add_available(struct strbuf *sb, const struct model *m, const struct quorum_count *q,
+                          enum wording form, const char *up)
+{
+	bool has_unit = form == WORDING_FULL;
+
+	if (q->unit == UNIT_DOMAINS || (q->unit == UNIT_FRAGMENTS && q->level && has_unit))
+		add_domains(sb, m, q->up, q->level);
+	else if (q->unit == UNIT_FRAGMENTS && has_unit)
+		sb_addf(sb, "%u %s", q->up, q->up == 1 ? "fragment" : "fragments");
+	else if (q->unit == UNIT_STANDBYS)
+		sb_addf(sb, "%u %s", q->up, q->up == 1 ? "standby" : "standbys");
+	else if (q->unit == UNIT_IN_SYNC && (has_unit || !q->up))
+		sb_addf(sb, "%u in sync", q->up);
+	else
+		sb_addf(sb, "%u %s", q->up, up);
+}
+
+/* `up` is the word for the replicas that count. */
+static void add_count(struct strbuf *sb, const struct model *m, const struct quorum_count *q,
+                      enum wording form, const char *up)
+{
+	if (q->unit == UNIT_PRIMARY) {
+		add_primary(sb, q);
+	} else if (q->unit == UNIT_LEADER) {
+		sb_add(sb, "no leader");
+	} else if (q->unit == UNIT_INSTANCES) {
+		sb_addf(sb, "%u of %u %s", q->up, q->of, up);
+	} else if (q->unit == UNIT_DOMAINS && q->needed == 1) {
+		sb_addf(sb, "%u of ", q->up);
+		add_domains(sb, m, q->of, q->level);
+	} else {
+		add_available(sb, m, q, form, up);
+		sb_addf(sb, ", needs %u", q->needed);
+	}
+	if (q->unit == UNIT_IN_EACH && form == WORDING_FULL)
+		sb_add_phrase(sb, m, " per {kind %u}", q->level);
+	if (q->for_reads && form == WORDING_FULL)
+		sb_add(sb, " to read");
+}
+
+static void add_split_quorum(struct strbuf *sb, const struct situation *now,
+                             const uint16_t sides[2])
+{
+	uint16_t low = sides[0] < sides[1] ? sides[0] : sides[1];
+	uint16_t high = sides[0] < sides[1] ? sides[1] : sides[0];
+
+	if (now->outcome.sides > 2)
+		sb_addf(sb, "on %u sides", now->outcome.sides);
+	else if (low && low != high)
+		sb_addf(sb, "sides %u and %u", low, high);
+	else
+		sb_add(sb, "on both sides");
+}
+
+/* Empty replicas count as a spare, because they have the data before the next step. */
+static bool spares_only_new_replicas(const struct situation *now)
+{
+	const struct outcome *o = &now->outcome;
+
+	return o->empty && has_spare(o) && now->quorum.unit == UNIT_VOTES &&
+	       now->quorum.up == now->quorum.needed;
+}
+
+void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct situation *now,
+                   const uint16_t sides[2], enum wording form)
+{
+	const struct quorum_count *q = &now->quorum;
+	bool names_side = sides[0] && q->margin != QUORUM_LOST && form == WORDING_FULL;
+	bool is_partitioned = now->speakers[0] != NO_PEER;
+
+	if (now->outcome.split) {
+		add_split_quorum(sb, now, sides);
+	} else if (spares_only_new_replicas(now)) {
+		sb_addf(sb, "%u up, %u %s", q->up, now->outcome.empty,
+		        form == WORDING_FULL ? "copying" : "new");
+	} else if (names_side) {
+		sb_addf(sb, "side %u: ", sides[0]);
+		add_count(sb, m, q, form, "up");
+	} else if (q->unit == UNIT_PRIMARY && !q->up && is_partitioned) {
+		sb_add(sb, "no primary"); /* it may be up on another side */
+	} else {
+		add_count(sb, m, q, form, is_partitioned && form == WORDING_FULL ? "reachable" : "up");
+	}
+}
+
+/* ---- Data ---- */
+
+void sb_add_data(struct strbuf *sb, const struct situation *now)
+{
+	if (now->is_stateless)
+		sb_add(sb, "-");
+	else
+		sb_add_data_condition(sb, condition_of_data(now->troubles), now->outcome.rpo);
+}

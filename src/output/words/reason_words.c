@@ -1,0 +1,341 @@
+/* reason_words - fills in the slots of the texts in analysis/reasons/reasons.inc */
+#include "output/words/reason_words.h"
+
+#include <assert.h>
+
+#include "model/service.h"
+#include "output/words/phrases.h"
+#include "output/words/unit_words.h"
+#include "output/words/vocabulary.h"
+
+enum { MAX_NAMED_SIDES = 8 };
+
+static const char *const reason_texts[REASON_KINDS] = {
+#define REASON(kind, text) [REASON_##kind] = text,
+#include "analysis/reasons/reasons.inc"
+#undef REASON
+};
+
+struct reason_writer {
+	struct strbuf *sb;
+	const struct shard_why *why;
+	const struct reason *reason;
+	bool by_name;
+	uint32_t count; /* chooses from [one|several] */
+};
+
+/* ---- fallback mode ---- */
+
+static bool same_expr(const struct expr *a, const struct expr *b)
+{
+	if (a->nterms != b->nterms)
+		return false;
+	for (uint32_t i = 0; i < a->nterms; i++) {
+		const struct term *x = &a->terms[i], *y = &b->terms[i];
+
+		if (x->count != y->count || x->number != y->number || x->scope != y->scope ||
+		    x->scope_number != y->scope_number || x->level != y->level)
+			return false;
+	}
+	return true;
+}
+
+/* Adds "write 'all' relaxed to 'any'". */
+static void add_relaxed(struct strbuf *sb, size_t start, const char *name, const char *own,
+                        const char *fallback)
+{
+	sb_add_phrase(sb, NULL, "%s%s '{text %s}' relaxed to '{text %s}'",
+	              sb->len > start ? ", " : ": ", name, own, fallback);
+}
+
+static const char *ack_text(const struct quorums *q)
+{
+	static const char *const rules[] = {[ACK_INSYNC] = "insync", [ACK_LEADER] = "leader"};
+
+	return q->ack_rule == ACK_EXPR ? q->ack.text : rules[q->ack_rule];
+}
+
+/* Returns whether to mention the change of `ack`: not if it equals `write` in both modes. */
+static bool must_mention_ack(const struct quorums *own, const struct quorums *fallback)
+{
+	if (own->ack_rule != fallback->ack_rule)
+		return true;
+	if (own->ack_rule != ACK_EXPR || same_expr(&own->ack, &fallback->ack))
+		return false;
+	return !same_expr(&own->ack, &own->write) || !same_expr(&fallback->ack, &fallback->write);
+}
+
+static void add_relaxed_quorums(struct strbuf *sb, const struct semantics *sem)
+{
+	const struct quorums *own = &sem->quorums, *fallback = &sem->fallback;
+	const size_t start = sb->len;
+
+	if (!same_expr(&own->write, &fallback->write))
+		add_relaxed(sb, start, "write", own->write.text, fallback->write.text);
+	if (!same_expr(&own->read, &fallback->read))
+		add_relaxed(sb, start, "read", own->read.text, fallback->read.text);
+	if (must_mention_ack(own, fallback))
+		add_relaxed(sb, start, "ack", ack_text(own), ack_text(fallback));
+}
+
+/* ---- slots: each function returns whether the slot is one of its own ---- */
+
+static void add_count(struct reason_writer *w, uint32_t count)
+{
+	sb_addf(w->sb, "%u", count);
+	w->count = count;
+}
+
+static bool fill_number(struct reason_writer *w, const char *slot)
+{
+	const struct reason *r = w->reason;
+
+	if (!strcmp(slot, "have"))
+		add_count(w, r->have);
+	else if (!strcmp(slot, "need"))
+		add_count(w, r->need);
+	else if (!strcmp(slot, "others"))
+		add_count(w, r->others);
+	else if (!strcmp(slot, "of"))
+		sb_addf(w->sb, "%u", r->of);
+	else if (!strcmp(slot, "have of need"))
+		sb_addf(w->sb, "%u of the %u", r->have, r->need);
+	else if (!strcmp(slot, "votes there") && r->there.of)
+		sb_addf(w->sb, "%u of %u and needs %u", r->there.have, r->there.of, r->there.need);
+	else if (!strcmp(slot, "votes there"))
+		sb_addf(w->sb, "%u of %u", r->there.have, r->there.need);
+	else if (!strcmp(slot, "all replicas") && r->have > 2)
+		sb_addf(w->sb, "all %u replicas", r->have);
+	else if (!strcmp(slot, "all replicas"))
+		sb_add(w->sb, r->have == 1 ? "the only replica" : "both replicas");
+	else
+		return false;
+	return true;
+}
+
+static bool fill_time(struct reason_writer *w, const char *slot)
+{
+	const char *unknown, *known;
+
+	if (!strcmp(slot, "time")) {
+		unknown = "an unknown time";
+		known = "{exact %jd}";
+	} else if (!strcmp(slot, "age")) {
+		unknown = "of unknown age";
+		known = "up to {exact %jd} old";
+	} else if (!strcmp(slot, "lagging")) {
+		unknown = "lagging by an unknown amount";
+		known = "lagging by up to {exact %jd}";
+		if (w->why->outcome.rpo == DURATION_NONE)
+			known = "missing writes since an earlier step";
+	} else {
+		return false;
+	}
+	sb_add_phrase(w->sb, NULL, w->reason->time == DURATION_NONE ? unknown : known, w->reason->time);
+	return true;
+}
+
+static const char *const member_nouns[] = {
+	[NOUN_REPLICA] = "replica", [NOUN_INSTANCE] = "instance", [NOUN_VOTER] = "voter",
+	[NOUN_VOTE] = "vote", [NOUN_IN_SYNC] = "in-sync replica", [NOUN_MACHINE] = "machine",
+	[NOUN_PRIMARY] = "primary", [NOUN_ACTIVE_INSTANCE] = "active instance",
+};
+
+static bool fill_word(struct reason_writer *w, const char *slot)
+{
+	static const struct { const char *purpose, *usable; } abouts[] = {
+		[ABOUT_WRITES] = {"write", "writable"}, [ABOUT_READS] = {"read", "readable"},
+		[ABOUT_BOTH] = {"read or write", "available"}, [ABOUT_ACKS] = {"acknowledge a write", "writable"},
+	};
+	const struct model *m = w->why->model;
+	const struct reason *r = w->reason;
+	const uint32_t shard = w->why->shard;
+	const char *word;
+
+	if (!strcmp(slot, "member"))
+		word = member_nouns[r->member];
+	else if (!strcmp(slot, "purpose"))
+		word = abouts[r->about].purpose;
+	else if (!strcmp(slot, "usable"))
+		word = abouts[r->about].usable;
+	else if (!strcmp(slot, "the shard"))
+		word = m->services[model_service_of(m, shard)].nshards == 1 ? "the service" : "the shard";
+	else if (!strcmp(slot, "counted"))
+		word = counts_current_members(shard_semantics(m, shard)) ? "counted now" : "configured";
+	else if (!strcmp(slot, "not readable"))
+		word = r->is_elsewhere ? "not readable from this side of the partition" : "not readable";
+	else if (!strcmp(slot, "not writable"))
+		word = r->is_elsewhere ? "not writable from this side of the partition" : "not accepting writes";
+	else if (!strcmp(slot, "or operator"))
+		word = r->needs_operator ? "and an operator" : "or an operator";
+	else
+		return false;
+	sb_add(w->sb, word);
+	return true;
+}
+
+static bool fill_name(struct reason_writer *w, const char *slot)
+{
+	const struct model *m = w->why->model;
+	const struct reason *r = w->reason;
+
+	if (!strcmp(slot, "who") && r->have > 1)
+		sb_addf(w->sb, "%u %ss", r->have, member_nouns[r->member]);
+	else if (!strcmp(slot, "who") || !strcmp(slot, "place"))
+		sb_add_place(w->sb, m, r->place);
+	else if (!strcmp(slot, "plain place"))
+		add_plain_place(w->sb, m, r->place);
+	else if (!strcmp(slot, "level"))
+		sb_add_level(w->sb, m, r->level);
+	else if (!strcmp(slot, "domains"))
+		sb_add_level_word(w->sb, m, r->level, true);
+	else if (!strcmp(slot, "inner domains"))
+		sb_add_level_word(w->sb, m, (uint8_t)(r->level + 1), true);
+	else if (!strcmp(slot, "service"))
+		sb_add_name_of_service(w->sb, m, r->service);
+	else if (!strcmp(slot, "needed"))
+		sb_add_needed_service(w->sb, m, r->service);
+	else if (!strcmp(slot, "shard"))
+		sb_add_name_of_shard(w->sb, m, r->shard);
+	else if (!strcmp(slot, "shards"))
+		sb_add_phrase(w->sb, m, "{text %s}", unit_word(&m->services[r->service], true));
+	else if (!strcmp(slot, "it") && w->by_name)
+		sb_add_name_of_service(w->sb, m, model_service_of(m, w->why->shard));
+	else if (!strcmp(slot, "it"))
+		sb_add(w->sb, "it");
+	else
+		return false;
+	return true;
+}
+
+static void add_any_service(struct strbuf *sb, const struct model *m, const struct reason *r)
+{
+	for (uint32_t i = 0; i < r->nids; i++)
+		sb_add_phrase(sb, m, i ? " or {service %u}" : "{service %u}", r->ids[i]);
+}
+
+static bool fill_list(struct reason_writer *w, const char *slot)
+{
+	const struct model *m = w->why->model;
+	const struct reason *r = w->reason;
+
+	if (!strcmp(slot, "places")) {
+		sb_add_places(w->sb, m, r->ids, r->nids);
+		w->count = r->nids;
+	} else if (!strcmp(slot, "sides")) {
+		const uint32_t named = r->nids > MAX_NAMED_SIDES ? MAX_NAMED_SIDES - 1 : r->nids;
+
+		sb_add_list_of(w->sb, m, r->ids, r->nids, named, sb_add_place);
+		if (named < r->nids && w->why->more_sides)
+			sb_add(w->sb, " (further sides are not tracked)");
+	} else if (!strcmp(slot, "services")) {
+		sb_add_list_of(w->sb, m, r->ids, r->nids, r->nids, sb_add_needed_service);
+	} else if (!strcmp(slot, "any service")) {
+		add_any_service(w->sb, m, r);
+	} else if (!strcmp(slot, "dependency") && r->nids == 1) {
+		sb_add_phrase(w->sb, m, "its dependency {service %u}", r->ids[0]);
+	} else if (!strcmp(slot, "dependency")) {
+		sb_add(w->sb, "one of its dependencies (");
+		add_any_service(w->sb, m, r);
+		sb_addc(w->sb, ')');
+	} else {
+		return false;
+	}
+	return true;
+}
+
+static void add_command(struct strbuf *sb, const char *before, const char *command)
+{
+	sb_add(sb, before);
+	if (command)
+		sb_add_phrase(sb, NULL, " ({text %s})", command);
+}
+
+static void fill_slot(struct reason_writer *w, const char *slot)
+{
+	if (fill_number(w, slot) || fill_word(w, slot) || fill_name(w, slot))
+		return;
+	if (fill_list(w, slot) || fill_time(w, slot))
+		return;
+	if (!strcmp(slot, "relaxed")) {
+		add_relaxed_quorums(w->sb, shard_semantics(w->why->model, w->why->shard));
+	} else if (!strcmp(slot, "command")) {
+		add_command(w->sb, "", w->reason->text);
+	} else if (!strcmp(slot, "until repair")) {
+		if (w->reason->needs_operator)
+			add_command(w->sb, " until 'repair'", w->reason->text);
+	} else {
+		assert(!strcmp(slot, "text"));
+		sb_add_phrase(w->sb, NULL, "{text %s}", w->reason->text);
+	}
+}
+
+/* ---- texts ---- */
+
+static void fill_template(struct reason_writer *w, const char *at)
+{
+	for (;; at++) {
+		const size_t plain = strcspn(at, "{[<>");
+
+		sb_addn(w->sb, at, plain);
+		at += plain;
+		if (!*at)
+			return;
+		if (*at == '{') {
+			char slot[16] = "";
+			const size_t len = strcspn(++at, "}");
+
+			assert(len < sizeof(slot));
+			memcpy(slot, at, len);
+			fill_slot(w, slot);
+			at += len;
+		} else if (*at == '[') {
+			const char *words = w->count == 1 ? at + 1 : strchr(at, '|') + 1;
+
+			sb_addn(w->sb, words, strcspn(words, "|]"));
+			at = strchr(at, ']');
+		} else if (*at == '<' && w->reason->place == ROOT) {
+			at = strchr(at, '>');
+		}
+	}
+}
+
+static void add_text(struct strbuf *sb, const struct shard_why *why, const struct reason *r,
+                     bool by_name)
+{
+	if (r->is_of_some_data)
+		sb_add(sb, "for some of the data, ");
+	if (r->is_of_one_side)
+		sb_add_phrase(sb, why->model, "as seen from {place %u}, ", r->place);
+	fill_template(&(struct reason_writer){sb, why, r, by_name, r->have}, reason_texts[r->kind]);
+}
+
+static void add_texts(struct strbuf *sb, const struct reason_list *list, bool by_name)
+{
+	VEC_EACH(r, &list->all) {
+		if (r != list->all.at)
+			sb_add(sb, "; ");
+		add_text(sb, list->why, r, by_name);
+	}
+}
+
+void sb_add_reasons(struct strbuf *sb, const struct reason_list *list)
+{
+	add_texts(sb, list, false);
+}
+
+void sb_add_reasons_by_name(struct strbuf *sb, const struct reason_list *list)
+{
+	const struct model *m = list->why->model;
+	const bool has_slot = list->all.len && strstr(reason_texts[list->all.at->kind], "{it}");
+
+	if (!has_slot)
+		sb_add_phrase(sb, m, "in {service %u}, ", model_service_of(m, list->why->shard));
+	add_texts(sb, list, true);
+}
+
+void answer_add_reasons(struct answer_form *a, const struct reason_list *list)
+{
+	VEC_EACH(r, &list->all)
+		answer_line(a, LABEL_WHY, "%s", TEXT(&a->arena, add_text, list->why, r, false));
+}

@@ -1,0 +1,108 @@
+/* recovery_words - the phrases for remedies, their losses and their times */
+#include "output/words/recovery_words.h"
+
+#include "output/words/outcome_text.h"
+#include "output/words/phrases.h"
+
+enum { MOST_PLACES = 3 };
+
+static bool has_bound(struct recovery_loss loss)
+{
+	return loss.extent > LOSES_MAYBE && loss.bound > 0;
+}
+
+void sb_add_recovery_loss(struct strbuf *sb, struct recovery_loss loss)
+{
+	static const char *const extents[] = {
+		[LOSES_NOTHING] = "nothing",      [LOSES_MAYBE] = "maybe recent writes",
+		[LOSES_RECENT] = "recent writes", [LOSES_SINCE_BACKUP] = "writes since the backup",
+		[LOSES_EVERYTHING] = "all data",
+	};
+
+	if (has_bound(loss))
+		sb_add_phrase(sb, NULL, "up to {exact %jd}", loss.bound);
+	else
+		sb_add(sb, extents[loss.extent]);
+}
+
+void sb_add_cost(struct strbuf *sb, struct recovery_loss loss)
+{
+	if (loss.extent == LOSES_MAYBE) {
+		sb_add(sb, "may lose recent writes");
+		return;
+	}
+	sb_add(sb, "loses ");
+	sb_add_recovery_loss(sb, loss);
+}
+
+void sb_add_estimate(struct strbuf *sb, const struct model *m, duration time)
+{
+	if (time == DURATION_NONE)
+		sb_add(sb, "unknown");
+	else
+		sb_add_phrase(sb, m, "{rough %jd}", time);
+}
+
+void sb_add_step_subject(struct strbuf *sb, const struct recovery_step *step)
+{
+	const struct service *sv = &step->advice.model->services[step->service];
+
+	sb_add_row_name(sb, step->advice.model, step->service);
+	if (step->nshards < sv->nshards)
+		sb_add_phrase(sb, NULL, " (%u of %u {text %s})", step->nshards, sv->nshards,
+		              sv->shard_name.many ? sv->shard_name.many : "shards");
+}
+
+void sb_add_remedy(struct strbuf *sb, const struct recovery_step *step, const char *subject)
+{
+	/* the words around the subject, and the whole text without one */
+	static const struct {
+		const char *before, *after, *alone;
+	} texts[REMEDIES] = {
+		[REMEDY_NONE] = {"wait for ", "", "wait"},
+		[REMEDY_REFILL] = {"let ", " catch up", "let its members catch up"},
+		[REMEDY_START] = {"start ", " by hand", "start it by hand"},
+		[REMEDY_DEPLOY] = {"redeploy ", "", "redeploy it"},
+		[REMEDY_LOWER] = {"lower the quorum of ", "", "lower its quorum"},
+		[REMEDY_ADD] = {"add a replica of ", "", "add a replica"},
+		[REMEDY_PROMOTE] = {"promote ", "", "promote another replica"},
+		[REMEDY_FORCE] = {"force a quorum of ", "", "force a quorum"},
+		[REMEDY_RESTORE] = {"restore ", "", "restore the backup"},
+		[REMEDY_EMPTY] = {"start ", " empty", "start it empty"},
+		[REMEDY_RECREATE] = {"recreate ", "", "recreate it"},
+	};
+	const char *on = step->places.len ? " on " : "";
+
+	if (step->keeps_leader)
+		sb_addf(sb, "make %s synchronous%s", subject ? subject : "a standby", on);
+	else if (subject)
+		sb_addf(sb, "%s%s%s%s", texts[step->remedy].before, subject, texts[step->remedy].after, on);
+	else if (step->remedy == REMEDY_PROMOTE && step->places.len)
+		sb_add(sb, "promote ");
+	else
+		sb_addf(sb, "%s%s", texts[step->remedy].alone, on);
+	sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len, MOST_PLACES,
+	               sb_add_place);
+}
+
+void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_fate *own)
+{
+	static const char *const texts[FATES] = {
+		[FATE_KEEPS_RUNNING] = "it keeps running",
+		[FATE_RUNS_APART] = "it still runs on the isolated side",
+		[FATE_RECOVERS] = "it runs again",
+		[FATE_NOT_TRIED] = "not tried, because the plan is too large",
+		[FATE_NO_WAY] = "no way is known to continue with what is left",
+		[FATE_WAITS] = "it needs ",
+		[FATE_EXTERNAL] = "only its provider can bring it back",
+		[FATE_NO_ROOM] = "no domain is left to run it on",
+		[FATE_SHUT_DOWN] = "start the members that were shut down, instead of forcing it",
+		[FATE_PARTITIONED] = "both sides have running members: end the partition, or kill one side",
+		[FATE_UNSUPPORTED] = "the product has no supported way to continue with a minority",
+		[FATE_GONE] = "no complete copy or backup is left",
+	};
+
+	sb_add(sb, texts[own->fate]);
+	if (own->fate == FATE_WAITS)
+		sb_add_row_name(sb, m, own->waits_for);
+}

@@ -1,0 +1,19 @@
+/* setting_words - names the settings of a system that advice recommends to change. */
+#include "output/words/setting_words.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "model/service.h"
+
+void sb_add_setting_name(struct strbuf *sb, const struct service *sv, enum quorum_field field)
+{
+	static const char *const names[QUORUM_FIELDS] = {
+		[QUORUM_WRITE] = "'write'", [QUORUM_READ] = "'read'", [QUORUM_ACK] = "'ack'",
+		[QUORUM_REBUILD] = "'rebuild'", [QUORUM_FALLBACK_WRITE] = "'write'",
+		[QUORUM_FALLBACK_READ] = "'read'", [QUORUM_FALLBACK_ACK] = "'ack'",
+	};
+	const char *text = sv->set_by[field] ? sv->set_by[field] : names[field];
+
+	sb_add_clean(sb, text, strlen(text));
+}

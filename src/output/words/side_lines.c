@@ -1,0 +1,144 @@
+/* side_lines - the lines `sides`: who is on each side of a partition, and what works there */
+#include "output/words/outcome_text.h"
+
+enum { MOST_SIDES = 4, MOST_PLACES = 4, MOST_SERVICES = 6 };
+
+typedef VEC(uint32_t) id_list;
+
+static unsigned count_sides(const struct outcome_table *t)
+{
+	unsigned n = 0;
+
+	ARRAY_EACH(side, t->sides, t->model->ndomains)
+		if (*side > n)
+			n = *side;
+	return n;
+}
+
+/* Lists the outermost domains that are completely on a side. */
+static void list_places(const struct outcome_table *t, unsigned side, id_list *ret)
+{
+	for (domain_id d = ROOT + 1; d < t->model->ndomains; d++)
+		if (t->sides[d] == side && t->sides[t->model->domains[d].parent] != side)
+			vec_push(ret, d);
+}
+
+/* Returns "dc2 and site3", or "everything but n4". */
+static const char *name_places(struct answer_form *a, const struct outcome_table *t, unsigned side)
+{
+	CLEANUP(vec_release) id_list own = {0}, others = {0};
+
+	list_places(t, side, &own);
+	if (own.len > MOST_PLACES && count_sides(t) == 2)
+		list_places(t, 3 - side, &others);
+	if (!others.len || others.len > MOST_PLACES)
+		return answer_list(a, own.at, own.len, MOST_PLACES, sb_add_place);
+	return answer_text(a, "everything but %s",
+	                   answer_list(a, others.at, others.len, MOST_PLACES, sb_add_place));
+}
+
+/* Returns a domain without children on a side. */
+static domain_id find_machine(const struct outcome_table *t, unsigned side)
+{
+	domain_id d = ROOT;
+
+	while (t->sides[d] != side || has_children(t->model, d))
+		d++;
+	return d;
+}
+
+/* Returns whether all shards of a service accept all writes of the clients in a domain. */
+static bool accepts_all_writes(const struct state *s, const struct service *sv, domain_id clients,
+                               bool *accepts_some)
+{
+	bool accepts_all = true;
+
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		enum answer writes = state_client_answers(s, g, clients).writes;
+
+		accepts_all &= writes == ANSWER_YES;
+		*accepts_some |= is_yes_or_partial(writes);
+	}
+	return accepts_all;
+}
+
+static void add_line_of_side(struct answer_form *a, const char *side, const char *what,
+                             const id_list *services)
+{
+	answer_line(a, LABEL_SIDES, what,
+	            answer_list(a, services->at, services->len, MOST_SERVICES, sb_add_name_of_service));
+	answer_subject(a, "%s", side);
+}
+
+/* Adds what the clients on a side can write to. */
+static void add_side(struct answer_form *a, const struct outcome_table *t, unsigned side)
+{
+	const struct model *m = t->model;
+	const domain_id clients = find_machine(t, side);
+	const char *name = answer_text(a, "%u: %s", side, name_places(a, t, side));
+	CLEANUP(vec_release) id_list whole = {0}, partly = {0};
+	uint32_t nservices = 0;
+
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		bool accepts_some = false;
+
+		if (m->services[v].implied || !m->services[v].nshards)
+			continue;
+		nservices++;
+		if (accepts_all_writes(t->state, &m->services[v], clients, &accepts_some))
+			vec_push(&whole, v);
+		else if (accepts_some)
+			vec_push(&partly, v);
+	}
+	if (whole.len == nservices || (!whole.len && !partly.len)) {
+		answer_line(a, LABEL_SIDES, whole.len ? "clients can write" : "clients can't write");
+		answer_subject(a, "%s", name);
+		return;
+	}
+	if (whole.len)
+		add_line_of_side(a, name, partly.len ? "clients can write to %s" : "clients can write only to %s",
+		                 &whole);
+	if (partly.len)
+		add_line_of_side(a, name, "clients can write to a part of %s", &partly);
+}
+
+static void add_guessed_sides(struct answer_form *a, const struct outcome_table *t)
+{
+	CLEANUP(vec_release) id_list services = {0};
+
+	VEC_EACH(line, &t->lines) {
+		const bool is_listed = services.len && services.at[services.len - 1] == line->service;
+
+		if (line->now->side_is_guessed && !is_listed)
+			vec_push(&services, line->service);
+	}
+	if (services.len)
+		answer_line(a, LABEL_ASSUMES, "the larger side keeps %s, because the file doesn't say what "
+		            "decides a failover",
+		            answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_row_name));
+}
+
+static bool can_any_side_write(const struct outcome_table *t)
+{
+	VEC_EACH(line, &t->lines)
+		if (!(line->troubles & TROUBLE_NO_WRITES) && !t->model->services[line->service].implied)
+			return true;
+	return false;
+}
+
+void answer_add_sides(struct answer_form *a, const struct outcome_table *t)
+{
+	add_guessed_sides(a, t);
+	if (!t->sides)
+		return;
+	const unsigned nsides = count_sides(t);
+
+	if (nsides > MOST_SIDES && !can_any_side_write(t)) {
+		answer_line(a, LABEL_SIDES, "clients can't write on any of the %u", nsides);
+		return;
+	}
+	for (unsigned side = 1; side <= nsides && side <= MOST_SIDES; side++)
+		add_side(a, t, side);
+	if (nsides > MOST_SIDES)
+		answer_line(a, LABEL_SIDES, "and %u more", nsides - MOST_SIDES);
+}

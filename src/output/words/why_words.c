@@ -1,0 +1,138 @@
+/* why_words - explains the outcome of a shard in a single sentence. */
+#include "output/words/why_words.h"
+
+#include "model/service.h"
+#include "output/words/phrases.h"
+#include "output/words/reason_words.h"
+#include "output/words/rough_time.h"
+
+static void add_listed(struct strbuf *sb, const struct shard_why *why,
+                       void (*list)(struct reason_list *list))
+{
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = why};
+
+	list(&reasons);
+	sb_add_reasons(sb, &reasons);
+}
+
+void why_sentence(struct strbuf *sb, const struct shard_why *w)
+{
+	add_listed(sb, w, list_reasons);
+}
+
+void why_write(struct strbuf *sb, const struct shard_why *w)
+{
+	add_listed(sb, w, list_write_reasons);
+}
+
+void why_read(struct strbuf *sb, const struct shard_why *w)
+{
+	add_listed(sb, w, list_read_reasons);
+}
+
+void why_data(struct strbuf *sb, const struct shard_why *w)
+{
+	add_listed(sb, w, list_data_reasons);
+}
+
+void sb_add_rto_part(struct strbuf *sb, const struct model *m, enum rto_part part,
+                     const struct outcome *o)
+{
+	sb_add(sb, rto_part_names[part]);
+	if (part == RTO_NEEDS)
+		sb_add_phrase(sb, m, " {service %u}", o->wait.cause);
+}
+
+void why_rto(struct strbuf *sb, const struct model *m, uint32_t shard, const struct outcome *o,
+             duration limit)
+{
+	const struct semantics *sem = shard_semantics(m, shard);
+	bool first = true;
+
+	for (enum rto_part p = 0; p < RTO_PARTS; p++) {
+		duration length = p == RTO_NEEDS ? o->wait.length : rto_part_length(sem, p);
+
+		if (!(o->rto_parts >> p & 1) || !length)
+			continue;
+		sb_add(sb, first ? "" : " + ");
+		sb_add_rto_part(sb, m, p, o);
+		if (p == RTO_NEEDS)
+			length = round_estimate(m, length, ROUND_NEAREST, limit);
+		if (length == DURATION_NONE)
+			sb_add(sb, " unknown");
+		else
+			sb_add_phrase(sb, NULL, " {exact %jd}", length);
+		first = false;
+	}
+}
+
+/* ---- chains of dependencies ---- */
+
+/*
+ * Returns the first shard of the dependency that doesn't provide what is needed, or NO_SHARD if all
+ * do but are unreachable.
+ */
+static uint32_t find_unavailable_shard(const struct state *s, const struct unmet_need *need)
+{
+	const struct service *sv = &engine_model(state_engine(s))->services[need->service];
+
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		const struct outcome *o = state_outcome(s, g);
+
+		if (!is_yes_or_partial(need->mode == NEED_DOWN ? o->reads : o->writes))
+			return g;
+	}
+	return NO_SHARD;
+}
+
+bool why_first_link(struct strbuf *sb, const struct state *s, uint32_t shard)
+{
+	const struct model *m = engine_model(state_engine(s));
+	struct shard_why w = {.replicas = NULL};
+	uint32_t at = shard, service = NO_SERVICE, links = 0;
+
+	for (state_why(s, at, &w); w.unmet.service != NO_SERVICE; state_why(s, at, &w)) {
+		CLEANUP(reasons_release) struct reason_list circle = {.why = &w};
+
+		list_start_circle(&circle, s);
+		sb_add_reasons(sb, &circle);
+		if (circle.all.len || links++ > m->nservices)
+			return true; /* a circular dependency has no start */
+		if (is_part_of_service(&m->services[w.unmet.service]))
+			break; /* its owner explains it */
+		service = w.unmet.service;
+		at = find_unavailable_shard(s, &w.unmet);
+		if (at == NO_SHARD)
+			break;
+	}
+	if (service == NO_SERVICE)
+		return false;
+	sb_add_phrase(sb, m, "{service %u}: ", service);
+	if (at == NO_SHARD)
+		sb_add(sb, "available, but unreachable from this side of the partition");
+	else
+		why_sentence(sb, &w);
+	return true;
+}
+
+/* ---- forecast of a forced recovery ---- */
+
+static const char *const cost_words[DATA_VERDICTS] = {
+	[DATA_SAFE] = "no acknowledged write is lost",
+	[DATA_RECENT_LOST] = "recent writes are permanently lost",
+	[DATA_STALE] = "writes missing from the remaining copies are permanently lost",
+	[DATA_BACKUP] = "everything written since the backup is permanently lost",
+	[DATA_LOST] = "its data is permanently lost",
+};
+
+void why_accept(struct strbuf *sb, const struct outcome *then)
+{
+	if (is_yes_or_partial(then->writes))
+		sb_add(sb, "writes resume");
+	else
+		sb_add(sb,
+		       is_yes_or_partial(then->reads) ? "reads resume, but writes do not" : "it remains unavailable");
+	sb_addf(sb, "; %s", cost_words[then->data]);
+	if (then->data != DATA_SAFE)
+		sb_add_phrase(sb, NULL, " (RPO {exact %jd})", then->rpo);
+}

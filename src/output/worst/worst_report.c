@@ -1,0 +1,169 @@
+/* worst_report - the worst failures of each level as text, CSV and JSON */
+#include <stdio.h>
+#include <string.h>
+
+#include "output/columns.h"
+#include "output/output_p.h"
+#include "output/words/name_words.h"
+#include "output/worst/worst_report.h"
+
+static const struct report_column columns[] = {
+	{.key = "level", .outer = true}, {.key = "breaks", .outer = true},
+	{.key = "remark", .outer = true}, {.key = "domains"}, {.key = "groups"},
+};
+
+static bool same_sets(const struct worst *w, enum target a, enum target b)
+{
+	const struct worst_target *x = &w->of[a], *y = &w->of[b];
+
+	if (x->nsets != y->nsets || x->proven != y->proven)
+		return false;
+	for (size_t i = 0; i < x->nsets; i++)
+		if (x->sets[i].shards != y->sets[i].shards ||
+		    memcmp(x->sets[i].domains, y->sets[i].domains, w->size * sizeof(*x->sets[i].domains)) !=
+		        0)
+			return false;
+	return true;
+}
+
+/* Begins a row for all targets that have the same sets as `target`. Returns its remark. */
+static struct value *next_row(struct rows_out *rows, const struct model *m, uint8_t level,
+                              const struct worst *w, enum target target)
+{
+	struct value *v = rows_next(rows);
+
+	value_text(v, level_label(m, level));
+	for (enum target t = target; t < TARGETS; t++)
+		if (same_sets(w, target, t))
+			value_item(v + 1, target_names[t]);
+	return v + 2;
+}
+
+static void add_sets(struct rows_out *rows, const struct model *m, uint8_t level,
+                     const struct worst *w, enum target target)
+{
+	const struct worst_target *t = &w->of[target];
+
+	ARRAY_EACH(set, t->sets, t->nsets) {
+		struct value *v = next_row(rows, m, level, w, target);
+
+		if (!t->proven)
+			value_text(v, "perhaps not the worst");
+		value_places(v + 1, m, set->domains, w->size);
+		value_int(v + 2, (int64_t)set->shards);
+	}
+}
+
+static const char *why_unknown(const struct worst *w)
+{
+	if (w->undecided)
+		return "time was up: allow more, or use a smaller size";
+	return w->domains < w->size ? "there are not so many" : NULL;
+}
+
+static const char *remark_without_sets(const struct worst *w, enum target target)
+{
+	if (!w->of[target].proven)
+		return "none found";
+	if (w->partial.nsets && target != TARGET_DATA)
+		return "some requests fail";
+	if (w->after)
+		return "no more shards";
+	return target == TARGET_DATA ? "no data at risk" : "at most a pause";
+}
+
+void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, const struct worst *w)
+{
+	if (why_unknown(w)) {
+		rows_add(rows, m, "%s, -, %s", level_label(m, level), why_unknown(w));
+		return;
+	}
+	for (enum target t = 0; t < TARGETS; t++) {
+		if ((t > 0 && same_sets(w, 0, t)) || (t > 1 && same_sets(w, 1, t)))
+			continue; /* printed with that target */
+		add_sets(rows, m, level, w, t);
+		if (!w->of[t].nsets)
+			value_text(next_row(rows, m, level, w, t), remark_without_sets(w, t));
+	}
+}
+
+struct rows_out worst_begin_csv(FILE *out)
+{
+	return rows_csv(out, columns, COUNT_OF(columns));
+}
+
+void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool complete)
+{
+	bool proven = complete && !w->undecided;
+
+	for (enum target t = 0; t < TARGETS; t++)
+		proven &= w->of[t].proven;
+	json_add(j, "level: %s, size: %u, proven: !%d, worst: {", level_label(j->model, level), w->size,
+	         proven);
+	for (enum target t = 0; t < TARGETS; t++) {
+		struct rows_out rows = rows_json(j, target_names[t], columns, COUNT_OF(columns));
+
+		add_sets(&rows, j->model, level, w, t);
+		rows_done(&rows);
+	}
+	json_close(j);
+}
+
+void write_outages_json(struct json *j, const struct write_outages *outages)
+{
+	const struct model *m = j->model;
+
+	json_open_array(j, "outages");
+	for (uint32_t s = 0; outages->of && s < m->nservices; s++) {
+		const struct write_outage *o = &outages->of[s];
+
+		if (o->place != NO_PLACE)
+			json_add(j, "{service: name %u, domain: place %u, no_writes_s: seconds %jd, "
+			         "because_of: name %u}", m->services[s].name, o->place, o->delta.pause.length,
+			         m->services[o->delta.pause.cause].name);
+	}
+	json_close(j);
+}
+
+/* ---- slow domains ---- */
+
+static void add_slow_domains(struct rows_out rows, const struct slow_ranking *r)
+{
+	for (size_t i = 0; i < r->domains.len && i < r->top; i++) {
+		const struct slow_domain *d = &r->domains.at[i];
+
+		rows_add(&rows, r->model, "%s, place %u, %u, ms %jd", level_label(r->model, r->level),
+		         d->place, d->shards, d->longer);
+	}
+	rows_done(&rows);
+}
+
+static const struct report_column slow_columns[] = {
+	{.key = "level", .outer = true}, {.key = "domain"}, {.key = "slower"}, {.key = "longer_ms"},
+};
+
+static void slow_ranking_text(FILE *out, const struct slow_ranking *r, struct text_look look)
+{
+	CLEANUP(answer_release) struct answer_form a = {.model = r->model};
+
+	answer_slow_ranking(&a, r);
+	answer_print(out, &a, look);
+}
+
+void slow_ranking_print(FILE *out, enum format format, const char *file,
+                        const struct slow_ranking *r, struct text_look look)
+{
+	if (format == FORMAT_TEXT) {
+		slow_ranking_text(out, r, look);
+	} else if (format == FORMAT_CSV) {
+		add_slow_domains(rows_csv(out, slow_columns, COUNT_OF(slow_columns)), r);
+	} else {
+		struct json j = json_report(out, file);
+
+		json_add(&j, "level: %s, slow_ms: %u, disk: !%d", level_label(r->model, r->level),
+		         r->late_ms, r->disk);
+		add_slow_domains(rows_json(&j, "domains", slow_columns, COUNT_OF(slow_columns)), r);
+		json_unknown_placements(&j, r->model);
+		json_end(&j);
+	}
+}

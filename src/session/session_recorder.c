@@ -1,0 +1,237 @@
+/* session_recorder - saves a session of the explorer to the journal */
+#include "session/session_recorder.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "base/timestamp.h"
+#include "model/model.h"
+#include "sql/journal/saved_file.h"
+
+#define LISTED 1000 /* sessions in the explorer's list */
+
+_Static_assert(STATUSES == JOURNAL_STATUSES && DATA_VERDICTS == JOURNAL_VERDICTS,
+               "all steps have been saved");
+
+struct session_recorder {
+	struct journal *j;
+	struct saved_file file;
+	struct recording *r; /* NULL until there is something to save */
+	size_t undone;       /* steps that `r` can redo */
+	enum journal_trouble last_trouble;
+	struct strbuf message;
+	struct strbuf edits; /* as actions */
+};
+
+struct session_recorder *session_recorder_new(struct journal *j, const struct saved_file *file)
+{
+	struct session_recorder *k = xcalloc(1, sizeof(*k));
+
+	k->j = j;
+	k->file = *file;
+	k->last_trouble = journal_trouble(j);
+	return k;
+}
+
+void session_recorder_free(struct session_recorder *k)
+{
+	if (!k)
+		return;
+	recording_free(k->r);
+	free_all(k->message.text, k->edits.text, k);
+}
+
+int64_t session_recorder_id(const struct session_recorder *k)
+{
+	return k->r ? recording_id(k->r) : 0;
+}
+
+size_t session_recorder_end(struct session_recorder *k)
+{
+	if (!k->r || recording_flush(k->r))
+		return 0;
+	return recording_unwritten(k->r);
+}
+
+struct saved_outcome outcome_to_keep(const struct state *s)
+{
+	const struct model *m = engine_model(state_engine(s));
+	struct saved_outcome o = {0};
+	struct summary sum;
+
+	state_summary(s, &sum);
+	memcpy(o.status, sum.status, sizeof(o.status));
+	memcpy(o.data, sum.data, sizeof(o.data));
+	o.rpo = sum.rpo;
+	o.rto = sum.rto;
+	for (uint32_t i = 0; i < m->nservices; i++) {
+		state_service_summary(s, i, &sum);
+		o.stopped += sum.writes[ANSWER_NO] > 0;
+	}
+	return o;
+}
+
+/* ---- recording ---- */
+
+/*
+ * Returns a message if the state of the journal has changed: once for each type of error, and once
+ * when it works again.
+ */
+static const char *report_journal_change(struct session_recorder *k, bool ok)
+{
+	enum journal_trouble now = ok ? JOURNAL_FINE : journal_trouble(k->j), before = k->last_trouble;
+
+	k->last_trouble = now;
+	if (now == before)
+		return NULL;
+	sb_clear(&k->message);
+	if (ok)
+		sb_add(&k->message, "saving to the journal works again");
+	else
+		sb_add_clean(&k->message, journal_why(k->j), strlen(journal_why(k->j)));
+	if (!ok)
+		sb_add(&k->message, journal_retry(k->j));
+	return sb_text(&k->message);
+}
+
+static bool record_step(struct session_recorder *k, const struct state *s, size_t i)
+{
+	struct saved_outcome outcome = outcome_to_keep(s);
+	CLEANUP(sb_release) struct strbuf actions = {0};
+
+	sb_add_step(&actions, engine_model(state_engine(s)), state_step_at(s, i));
+	return recording_step(k->r, sb_text(&actions), moment_now(), &outcome);
+}
+
+static bool begin_recording(struct session_recorder *k, const struct state *s)
+{
+	struct state *again = state_clone(s);
+	bool ok = true;
+
+	/* not before there is something to save, because hashing a large file takes time */
+	saved_file_set_hash(&k->file);
+	k->r = recording_new(k->j, &k->file, moment_now());
+	if (k->edits.len)
+		ok = recording_edits(k->r, sb_text(&k->edits), NULL, 0);
+	while (state_undo(again))
+		continue;
+	while (state_position(again) < state_position(s) && state_redo(again))
+		ok = record_step(k, again, state_position(again) - 1);
+	state_free(again);
+	return ok;
+}
+
+void session_recorder_begin(struct session_recorder *k, const struct state *s)
+{
+	begin_recording(k, s);
+	k->last_trouble = journal_trouble(k->j);
+}
+
+void session_recorder_keep_edits(struct session_recorder *k, const struct model *m,
+                                 const struct edit_log *edits)
+{
+	sb_clear(&k->edits);
+	sb_add_edit_actions(&k->edits, m, edits);
+}
+
+const char *session_recorder_set_edits(struct session_recorder *k, const struct state *s,
+                                       const struct edit_log *edits)
+{
+	CLEANUP(vec_release) VEC(struct saved_outcome) outcomes = {0};
+
+	session_recorder_keep_edits(k, engine_model(state_first_engine(s)), edits);
+	if (!k->r)
+		return report_journal_change(k, begin_recording(k, s));
+	struct state *again = state_new(state_first_engine(s));
+
+	for (size_t i = 0; i < state_position(s) + k->undone && i < state_length(s); i++) {
+		state_step(again, state_step_at(s, i), NULL);
+		vec_push(&outcomes, outcome_to_keep(again));
+	}
+	state_free(again);
+	return report_journal_change(k, recording_edits(k->r, sb_text(&k->edits), outcomes.at,
+	                                                outcomes.len));
+}
+
+/* Records a movement in the timeline. Before the first new step, nothing is recorded. */
+static const char *on_move(void *with, const struct state *s, enum ui_moved how)
+{
+	struct session_recorder *k = with;
+
+	if (!k->r && how != UI_STEPPED)
+		return NULL;
+	if (!k->r)
+		return report_journal_change(k, begin_recording(k, s));
+	if (how == UI_UNDID || (how == UI_REDID && k->undone)) {
+		k->undone += how == UI_UNDID ? 1 : (size_t)-1;
+		return report_journal_change(k, how == UI_UNDID ? recording_undo(k->r)
+		                                                : recording_redo(k->r));
+	}
+	k->undone = 0;
+	return report_journal_change(k, record_step(k, s, state_position(s) - 1));
+}
+
+/* Names the session. Errors are always reported, because the user expects that it is saved. */
+static const char *on_name(void *with, const struct state *s, const char *text)
+{
+	struct session_recorder *k = with;
+
+	if (!k->r)
+		begin_recording(k, s); /* with the steps before a reload */
+	if (recording_name(k->r, text))
+		return NULL;
+	k->last_trouble = JOURNAL_FINE;
+	return report_journal_change(k, false);
+}
+
+/* ---- list of sessions ---- */
+
+/* Adds a session with a name such as "incident (shop.yaml)", or only the name of the file. */
+static void add_session_row(struct ui *ui, const struct session_info *e, uint32_t nedits)
+{
+	CLEANUP(sb_release) struct strbuf when = {0}, name = {0}, steps = {0};
+
+	sb_add_moment(&when, e->last);
+	sb_add_clean(&name, e->name, strlen(e->name));
+	sb_add(&name, *e->name ? " (" : "");
+	sb_add_clean(&name, e->file, strlen(e->file));
+	sb_add(&name, *e->name ? ")" : "");
+	sb_addf(&steps, "%u", e->nsteps - e->nundone);
+	if (e->nundone)
+		sb_addf(&steps, ", %u undone", e->nundone);
+	if (nedits)
+		sb_addf(&steps, ", and %u %s", nedits, nedits == 1 ? "edit" : "edits");
+	ui_add_saved_session(ui, e->id, sb_text(&when), sb_text(&name), sb_text(&steps));
+}
+
+#define ACTIONS_SHOWN 20
+
+static void add_actions(void *with, int64_t id, struct strbuf *ret)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	journal_actions(((struct session_recorder *)with)->j, id, ACTIONS_SHOWN, &arena, ret);
+}
+
+static const char *on_list(void *with, struct ui *ui)
+{
+	struct session_recorder *k = with;
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) session_list all = {0};
+	bool ok = journal_list(k->j, &(struct log_filter){.limit = LISTED}, &arena, &all);
+
+	for (size_t i = 0; i < all.len; i++)
+		add_session_row(ui, &all.at[i], journal_count_edits(k->j, all.at[i].id));
+	if (ok)
+		return NULL;
+	sb_clear(&k->message);
+	sb_add_clean(&k->message, journal_why(k->j), strlen(journal_why(k->j)));
+	return sb_text(&k->message);
+}
+
+struct ui_journal session_recorder_interface(struct session_recorder *k)
+{
+	return (struct ui_journal){.with = k, .moved = on_move, .name = on_name, .list = on_list,
+	                           .actions = add_actions};
+}

@@ -1,0 +1,85 @@
+/* journal - an open journal, and what the files that read and write it share */
+#ifndef SQL_JOURNAL_JOURNAL_P_H
+#define SQL_JOURNAL_JOURNAL_P_H
+
+#include <sqlite3.h>
+
+#include "sql/journal/journal.h"
+
+struct journal {
+	char *path;
+	enum journal_mode mode;
+	const char *const *schema; /* see journal_schema */
+	int version;
+	sqlite3 *db; /* NULL if not open */
+	unsigned attempts; /* that journal_open made */
+	enum journal_trouble trouble;
+	struct strbuf why;
+	double time_limit;  /* CPU time limit for a single operation */
+	double deadline; /* of the current operation, compared with sql_seconds */
+	size_t rows;     /* rows read by the current operation */
+};
+
+/* ---- journal_schema.c ---- */
+
+/* Migrations: element i updates version i to i + 1. Never change one that was released. */
+extern const char *const journal_schema[];
+extern const int journal_version; /* number of migrations */
+
+/* ---- journal_errors.c: setting an error returns false ---- */
+
+__attribute__((format(printf, 3, 4)))
+bool journal_set_trouble(struct journal *j, enum journal_trouble t, const char *fmt, ...);
+/* Adds `what` to the standard sentence of this error. `what` may contain untrusted names. */
+bool journal_set_standard_trouble(struct journal *j, enum journal_trouble t,
+                                  const char *what);
+void journal_clear_error(struct journal *j);
+/* Sets SQLite's current error, and returns false. */
+bool journal_set_sqlite_error(struct journal *j);
+
+/* ---- journal_guard.c ---- */
+
+/* factor of the time limit for pruning, because it is what makes a slow journal small again */
+#define JOURNAL_PRUNING_FACTOR 12
+
+/* Sets the CPU time limit of the next operation. */
+void journal_set_time_limit(struct journal *j, double seconds);
+/*
+ * Returns whether the limits allow `rows` more rows and the current size of the arena. Sets the
+ * error otherwise.
+ */
+bool journal_has_room(struct journal *j, size_t rows, const struct arena *a);
+/* Steps to the next row, within these limits. */
+bool journal_row(struct journal *j, sqlite3_stmt *st, const struct arena *a);
+/* Call after the last row. Returns false with the error if there should be more. */
+bool journal_rows_end(struct journal *j, sqlite3_stmt *st, const struct arena *a);
+/* Returns a time in milliseconds since 1970, limited to the years 1 to 9999. */
+int64_t db_time(sqlite3_stmt *st, int column);
+
+/* Configures the connection for an untrusted file. Must be called before anything is read. */
+void journal_harden(struct journal *j);
+/*
+ * Compares the sorted tables and indexes with those that the first `version` migrations create.
+ * Returns false with the first difference, or if they can't be read.
+ */
+bool has_own_schema(struct journal *j, int64_t version);
+
+/* ---- journal.c ---- */
+
+/* Like journal_open, but with a given schema, for tests of the migration. */
+struct journal *journal_open_with(const char *path, enum journal_mode mode,
+                                  const char *const *schema, int version);
+
+/*
+ * Returns whether the journal is open. If it isn't, tries to open it again unless that can't help.
+ */
+bool journal_ready(struct journal *j);
+
+/*
+ * Begins a write transaction, which fails with JOURNAL_READ. journal_end() commits it. If `ok` is
+ * false, it rolls it back instead, and sets SQLite's error if there is no other one.
+ */
+bool journal_transaction(struct journal *j);
+bool journal_end(struct journal *j, bool ok);
+
+#endif

@@ -1,0 +1,178 @@
+/* current_state - follows the state: its totals, the load of machines, and the latency of writes */
+#include "ui/core/core_p.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "advice/recovery/recovery.h"
+#include "output/words/load_words.h"
+
+static int compare_memberships(const void *a, const void *b)
+{
+	const struct membership *x = a, *y = b;
+
+	return order_by(ORDER(x->member, y->member), ORDER(x->shared, y->shared));
+}
+
+/* ---- load of machines ---- */
+
+/* Machines that carry too much already count only if they get more. */
+static void count_overloads(void *context, const struct failure_load *f)
+{
+	struct present *present = context;
+
+	for (uint32_t i = 0; i < f->ntouched; i++) {
+		const struct machine_load *load = &f->machines[f->touched[i]];
+
+		present->overloads_if_killed[f->failed] +=
+			has_too_much(load, 1) && load->now > present->machines[f->touched[i]].now;
+	}
+}
+
+/* More work would take longer than a frame. */
+#define OVERLOAD_WORK 100000
+
+static void find_overloads_if_killed(struct ui *ui)
+{
+	struct present *present = &ui->present;
+	const struct model *m = ui->m;
+	struct level_set levels;
+
+	free(present->overloads_if_killed);
+	present->overloads_if_killed = NULL;
+	if (!m->knows_load ||
+	    (uint64_t)m->nshards * m->nlevels + m->ndomains * (uint64_t)50 > OVERLOAD_WORK)
+		return;
+	present->overloads_if_killed = xcalloc(m->ndomains + m->nshared,
+	                                       sizeof(*present->overloads_if_killed));
+	memset(&levels, true, sizeof(levels));
+	each_failure_load(present->loads, ui->state, &levels, NULL, count_overloads, present);
+}
+
+static void loads_update(struct ui *ui)
+{
+	struct present *present = &ui->present;
+	uint32_t others;
+
+	if (!present->loads)
+		present->loads = loads_new(state_first_engine(ui->state));
+	free_all(present->machines, present->overloads);
+	present->overloads = NULL;
+	present->machines = xcalloc(ui->m->ndomains, sizeof(*present->machines));
+	if (ui->m->knows_load)
+		loads_in(present->loads, ui->state, present->machines);
+	find_overloads_if_killed(ui);
+	if (most_overloaded(ui->m, present->machines, &others) == NO_DOMAIN)
+		return;
+	present->overloads = xcalloc(ui->m->ndomains, sizeof(*present->overloads));
+	for (domain_id d = 1; d < ui->m->ndomains; d++) {
+		unsigned percent = load_percent(present->machines[d].now);
+
+		if (has_too_much(&present->machines[d], 1))
+			snprintf(present->overloads[d], sizeof(present->overloads[d]), "%u%%",
+			         percent < 99999 ? percent : 99999);
+	}
+}
+
+/* ---- following the state ---- */
+
+void present_update(struct ui *ui)
+{
+	struct present *present = &ui->present;
+
+	if (present->version == state_version(ui->state))
+		return;
+	/* A step that adds or removes members leads to another model of the same domains. */
+	ui->m = engine_model(state_engine(ui->state));
+	present->version = state_version(ui->state);
+	forecasts_update(ui);
+	state_summary(ui->state, &present->summary);
+	present->killed = state_count_marks(ui->state, MARK_KILLED);
+	present->drained = state_count_marks(ui->state, MARK_DRAINED);
+	loads_update(ui);
+	size_t nslow;
+	state_slow_marks(ui->state, &nslow);
+	free(present->slower);
+	present->slower = nslow ? find_slower_services(ui->state) : NULL;
+	rtts_free(present->rtts); /* has the delays of slow domains */
+	present->rtts = NULL;
+	free(present->conditions);
+	present->conditions = NULL;
+	ways_out_release(&present->ways);
+}
+
+/* Only results that are computed on first use change. */
+static struct present *cache_of(const struct ui *ui)
+{
+	return (struct present *)&ui->present;
+}
+
+const struct service_condition *present_conditions(const struct ui *ui)
+{
+	struct present *present = cache_of(ui);
+
+	if (!present->conditions) {
+		present->conditions = xcalloc(ui->m->nservices + 1ul, sizeof(*present->conditions));
+		find_service_conditions(ui->state, present->overloads ? present->loads : NULL, MOMENT_NOW,
+		                        present->conditions);
+	}
+	return present->conditions;
+}
+
+#define MAX_SHARDS_EXPLAINED 50000 /* more would take longer than a frame */
+
+bool is_too_large_to_explain(const struct ui *ui)
+{
+	return ui->m->nshards > MAX_SHARDS_EXPLAINED;
+}
+
+const struct ways_out *present_ways_out(const struct ui *ui)
+{
+	if (!ui->present.ways && !is_too_large_to_explain(ui))
+		cache_of(ui)->ways = find_ways_out(ui->state);
+	return ui->present.ways;
+}
+
+/* ---- latency of writes ---- */
+
+static const struct rtts *round_trips(struct ui *ui)
+{
+	if (!ui->present.rtts)
+		ui->present.rtts = rtts_new(engine_model(state_first_engine(ui->state)), ui->state);
+	return ui->present.rtts;
+}
+
+duration present_write_time(struct ui *ui, uint32_t shard, transition_id s)
+{
+	struct shard_latency latency;
+
+	compute_latency(state_engine(ui->state), round_trips(ui), shard, s, &latency);
+	return latency.of[REQUEST_WRITE].time;
+}
+
+struct slower present_slower_shard(struct ui *ui, uint32_t shard)
+{
+	return find_slower_shard(ui->state, round_trips(ui), shard);
+}
+
+void present_init(struct ui *ui)
+{
+	present_update(ui);
+	struct present *present = &ui->present;
+	for (uint32_t i = 0; i < ui->m->nshared; i++)
+		for (uint32_t k = 0; k < ui->m->shared[i].nmembers; k++)
+			vec_push(&present->members, (struct membership){ui->m->shared[i].members[k], i});
+	vec_sort(&present->members, compare_memberships);
+}
+
+void present_release(struct ui *ui)
+{
+	struct present *present = &ui->present;
+
+	rtts_free(present->rtts);
+	loads_free(present->loads);
+	free_all(present->members.at, present->slower, present->machines, present->overloads,
+	         present->overloads_if_killed, present->conditions);
+	ways_out_release(&present->ways);
+}

@@ -1,0 +1,76 @@
+/*
+ * current_state - what views ask about the current state. It is valid for one version of the state.
+ */
+#ifndef UI_CORE_CURRENT_STATE_P_H
+#define UI_CORE_CURRENT_STATE_P_H
+
+#include "analysis/latency/latency.h"
+#include "analysis/load/load.h"
+#include "analysis/revive/recovery_plan.h"
+#include "analysis/whatif/service_health.h"
+#include "engine/evaluate.h"
+#include "ui/ui.h"
+
+struct membership { domain_id member; uint32_t shared; };
+
+struct present {
+	uint64_t version;
+	struct summary summary;
+	uint32_t killed, drained;
+	VEC(struct membership) members;  /* of shared domains, sorted by member */
+	struct rtts *rtts;               /* computed on first use */
+	struct slower *slower;           /* [nservices]; NULL if no domain is slow */
+	/* the load of machines now: [domain] */
+	struct loads *loads;
+	struct machine_load *machines;
+	/* [domain] "120%" for a machine that must carry more than it can, or ""; NULL if all are "" */
+	char (*overloads)[8];
+	/* [place] how many machines its failure would overload; NULL if that isn't known */
+	uint32_t *overloads_if_killed;
+	/* [nservices], computed on first use */
+	struct service_condition *conditions;
+	struct ways_out *ways;
+};
+void present_init(struct ui *ui);
+void present_release(struct ui *ui);
+/* Discards everything if the state has changed. */
+void present_update(struct ui *ui);
+
+/* Returns the condition of each service now: [nservices]. */
+const struct service_condition *present_conditions(const struct ui *ui);
+/* Returns whether there are too many shards to look for ways out, or for a split brain. */
+bool is_too_large_to_explain(const struct ui *ui);
+/* Returns what ends the outage of each service, or NULL if there are too many shards. */
+const struct ways_out *present_ways_out(const struct ui *ui);
+/* Returns the style for a condition that a step would cause. */
+enum text_style style_of_forecast(enum condition c);
+
+/* Returns the latency of a write in a situation of the shard, or DURATION_NONE if writes stop. */
+duration present_write_time(struct ui *ui, uint32_t shard, transition_id s);
+/* Returns how much longer its writes take because of slow domains. */
+struct slower present_slower_shard(struct ui *ui, uint32_t shard);
+
+/* Returns whether a place is up, and isn't the placeholder "unknown" for missing locations. */
+bool can_fail(const struct ui *ui, place_id p);
+/* Returns whether a domain has all machines. Its failure is always the worst. */
+bool contains_everything(const struct model *m, place_id p);
+
+/* ---- sides of a split brain ---- */
+
+#define MAX_SIDES_SHOWN 3
+struct split_brain {
+	uint64_t version;             /* of the state */
+	bool known, more;             /* more: there are more than MAX_SIDES_SHOWN sides */
+	uint32_t shard;               /* first shard in split brain, or NO_SHARD */
+	/* number of sides, and the side (from 1) that keeps its writes; 0 if not known */
+	unsigned count, survivor;
+	domain_id leaders[MAX_SIDES_SHOWN];
+};
+void sides_update(struct ui *ui);
+/*
+ * Returns the side of a domain (from 1), or 0 if there is no split brain or the domain is on
+ * several sides.
+ */
+unsigned side_of_domain(const struct ui *ui, domain_id d);
+
+#endif

@@ -1,0 +1,60 @@
+/*
+ * pending_move - the replica that the user holds, to move, add or remove it. See
+ * ui/view/edit/edit_p.h.
+ */
+#ifndef UI_CORE_PENDING_MOVE_P_H
+#define UI_CORE_PENDING_MOVE_P_H
+
+#include "ui/core/background_query_p.h"
+
+enum hand_task { HAND_EMPTY, HAND_MOVES, HAND_ADDS, HAND_REMOVES };
+
+enum edit_verdict {
+	EDIT_UNREQUIRED, /* nothing is required of the shard */
+	EDIT_MEETS, EDIT_MISSES,
+	EDIT_IMPOSSIBLE, /* the file can't be changed so */
+	EDIT_UNKNOWN,    /* the preview has failed */
+};
+
+/* One row of the comparison: "if zone-a fails", "stops", "pauses 2 s". */
+struct compared_fact { const char *label, *before, *after; enum text_style style; /* after */ };
+
+/* What one edit would lead to. Its texts are clean. */
+struct edit_preview {
+	struct replica_edit edit;
+	enum edit_verdict verdict;
+	const char *reason; /* for the last three verdicts, and otherwise "" */
+	duration latency;   /* of writes while everything is up, or DURATION_NONE */
+	const char *quorum, *up;     /* after the edit and the steps: "2 up, needs 2", "2/3" */
+	struct compared_fact *facts; /* the first one is about the present */
+	uint32_t nfacts;
+};
+
+/* The edit that a column stands for. */
+struct column_edit { bool is_known, exists; struct replica_edit edit; };
+
+struct hand {
+	enum hand_task task;
+	edit_list choices;        /* the replicas of the selection, the misplaced ones first */
+	size_t choice;            /* the one that is held */
+	struct homes *homes;      /* of that one; NULL while it is removed */
+	struct replica_edit edit; /* what Enter does, if `options` isn't empty */
+	uint32_t column;          /* of the grid */
+	edit_list options;        /* all edits in that column */
+
+	domain_id within;         /* the columns that `best` is for: see struct replica_columns */
+	uint8_t level;
+	VEC(struct column_edit) best;
+
+	VEC(struct edit_preview) previews; /* those that have arrived */
+	struct arena arena;                /* their texts */
+	struct background_query query;
+	edit_list asked;                   /* the query has a row for each, in this order */
+	size_t nread;                      /* rows that are in `previews` */
+
+	bool is_pressed;          /* the mouse button went down on a replica, in `pressed_column` */
+	uint32_t pressed_column;
+	int pressed_x;
+};
+
+#endif

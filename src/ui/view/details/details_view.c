@@ -1,0 +1,294 @@
+/*
+ * details_view - the one view of details: about all problems, the selected shard, domain or step,
+ * or the file. Below a list, it is the pane of that list.
+ */
+#include "ui/view/details/details_p.h"
+
+#include <string.h>
+
+#include "output/words/name_words.h"
+#include "output/words/state_words.h"
+#include "ui/view/view_p.h"
+
+/* Returns the selected shard, the shard on the map, or NO_SHARD. */
+static uint32_t shard_in_details(const struct ui *ui)
+{
+	if (ui->subject == VIEW_DOMAINS && ui->domains == VIEW_MAP && ui->mapped != NO_SHARD)
+		return ui->mapped;
+	return ui_shard_in(ui, ui->subject);
+}
+
+static struct why_subject find_subject(const struct ui *ui)
+{
+	const bool has_selection = ui->topic <= ABOUT_PROBLEMS;
+
+	return (struct why_subject){
+		.topic = ui->topic,
+		.step = ui->topic == ABOUT_STEP ? timeline_selected(ui) : START,
+		.shard = has_selection ? shard_in_details(ui) : NO_SHARD,
+		.place = has_selection ? ui_place_in(ui, ui->subject) : NO_PLACE,
+		.subject_changes = ui->subject_changes,
+	};
+}
+
+static bool same_subject(const struct why_subject *a, const struct why_subject *b)
+{
+	return a->topic == b->topic && a->step == b->step && a->shard == b->shard &&
+	       a->place == b->place && a->subject_changes == b->subject_changes;
+}
+
+static void add_details_title(struct strbuf *sb, const struct ui *ui, const struct why_subject *of)
+{
+	static const char *const titles[] = {[ABOUT_SELECTION] = "Details",
+	                                     [ABOUT_PROBLEMS] = "Problems",
+	                                     [ABOUT_STEP] = "Details",
+	                                     [ABOUT_FILE] = "About this file"};
+
+	if (of->topic == ABOUT_SELECTION && of->shard != NO_SHARD)
+		sb_add_shard_brief(sb, ui, of->shard);
+	else
+		sb_add(sb, titles[of->topic]);
+	if (count_skipped_shards(ui) > 1)
+		sb_addf(sb, ", 1 of %u shards", count_skipped_shards(ui));
+}
+
+static void write_details(struct ui *ui, const struct why_subject *of, int width)
+{
+	struct lines *ls = &WHY(ui)->lines;
+
+	lines_clear(ls);
+	sb_clear(&WHY(ui)->title);
+	WHY(ui)->heading = WHY(ui)->first_line = 0;
+	if (ui_explains_grid(ui)) {
+		const struct pane *whole = write_whole_grid_pane(ui, width);
+
+		sb_add(&WHY(ui)->title, sb_text(&whole->title));
+		lines_append(ls, &whole->lines);
+		return;
+	}
+	add_details_title(&WHY(ui)->title, ui, of);
+	if (of->topic == ABOUT_PROBLEMS)
+		problems_write(ui, width);
+	if (of->topic == ABOUT_FILE) {
+		why_write_file(ui, width);
+	} else if (of->topic == ABOUT_STEP) {
+		why_write_step(ui, width);
+	} else if (of->shard != NO_SHARD) {
+		why_begin_section(ui, WHY_MARKED);
+		if (of->topic == ABOUT_PROBLEMS)
+			lines_begin(ls, NO_PLACE);
+		why_write_shard(ui, of->shard, width);
+	} else if (of->place != NO_PLACE) {
+		place_id p = of->place;
+		CLEANUP(sb_release) struct strbuf name = {0}, level = {0};
+
+		sb_add_place_and_kind(&name, ui->m, p);
+		sb_add_place_level(&level, ui->m, p, false);
+		why_begin_section(ui, WHY_MARKED);
+		lines_begin(ls, NO_PLACE);
+		lines_start(ls, INK_FOCUS, sb_text(&name));
+		if (p < ui->m->ndomains)
+			lines_addf(ls, INK_FAINT, " (%s)", sb_text(&level));
+		why_write_place(ui, p, width);
+	}
+}
+
+/*
+ * Finds the line of an anchor in new text. Without an exact match, returns another line about the
+ * same place. For lines without a place, returns the last one before that position, so that actions
+ * don't apply to a wrong place. Returns false if no line is about the place.
+ */
+static bool lines_find(const struct lines *ls, struct list_anchor a, size_t *ret)
+{
+	size_t nth = 0;
+	bool found = a.place == NO_PLACE;
+
+	*ret = 0;
+	for (size_t i = 0; i < ls->all.len; i++) {
+		const struct line *line = &ls->all.at[i];
+
+		if (line->place != a.place || (a.place == NO_PLACE && line->section > a.section))
+			continue;
+		if (line->section == a.section && nth++ == a.nth) {
+			*ret = i;
+			return true;
+		}
+		if (!found || a.place == NO_PLACE)
+			*ret = i;
+		found = true;
+	}
+	return found;
+}
+
+/*
+ * Writes the text again. The cursor stays on the same item, wherever its line is now. If nobody has
+ * moved it from the top, it stays there.
+ */
+static void update_details(struct ui *ui, struct rect r)
+{
+	struct why *w = WHY(ui);
+	struct why_subject subject = find_subject(ui);
+	bool is_new = !w->lines.all.len || !same_subject(&subject, &w->subject) ||
+	              (ui->focus != VIEW_WHY && !w->list.cur);
+	struct list_anchor anchor = {0};
+	size_t at;
+
+	list_resize(&w->list, w->lines.all.len, r.h);
+	if (!is_new) {
+		const struct line *cur = &w->lines.all.at[w->list.cur];
+
+		anchor = (struct list_anchor){cur->section, cur->place, 0};
+		for (const struct line *line = w->lines.all.at; line < cur; line++)
+			anchor.nth += line->section == cur->section && line->place == cur->place;
+	}
+	write_details(ui, &subject, ui_is_narrow(ui) ? rect_after_marker(r).w : r.w - 2);
+	w->subject = subject;
+	if (is_new) {
+		w->list = (struct list){.top = w->first_line, .cur = w->first_line};
+	} else {
+		if (!lines_find(&w->lines, anchor, &at) && ui->focus == VIEW_WHY) {
+			why_write_selected_place(ui, anchor.place);
+			at = w->lines.all.len - 1;
+		}
+		list_follow(&w->list, w->lines.all.len, at);
+	}
+	if (ui_is_narrow(ui))
+		list_resize_items(&w->list, w->lines.all.len, 1, r.h);
+	else
+		list_resize(&w->list, w->lines.all.len, r.h);
+}
+
+static bool compute_details(struct ui *ui, uint32_t *budget)
+{
+	uint32_t shard = shard_in_details(ui);
+	place_id p = ui_place_in(ui, ui->subject);
+
+	if (ui_explains_grid(ui))
+		return ui->views[VIEW_REPLICAS]->work(ui, budget);
+	if (ui->topic == ABOUT_STEP)
+		return why_work_step(ui, budget) || problems_work(ui, budget);
+	why_release_step(ui);
+	if (shard != NO_SHARD ? why_work_shard(ui, shard, budget) :
+	    p != NO_PLACE && why_work_place(ui, p, budget))
+		return true;
+	return problems_work(ui, budget);
+}
+
+/* Says at its end if lines are hidden. */
+static void draw_details_title(const struct ui *ui, struct pen *p)
+{
+	const struct list *l = &WHY(ui)->list;
+	CLEANUP(sb_release) struct strbuf position = {0};
+
+	put_rule(p->g, (struct rect){p->x + 1, p->y, pen_room(p) - 1, 1}, INK_FOCUS,
+	         sb_text(&WHY(ui)->title));
+	if (l->n <= l->rows || ui_is_narrow(ui))
+		return;
+	sb_addf(&position, " lines %zu to %zu of %zu", l->top + 1, list_end(l), l->n);
+	if (ui->focus != VIEW_WHY && !ui->touch)
+		sb_addf(&position, ": press %s", ui_key(ui, ui->focus == VIEW_SHARDS ? "enter" : "why"));
+	sb_addc(&position, ' ');
+	pen_skip(p, pen_room(p) - 1 - (int)position.len);
+	pen_put(p, INK_FAINT, sb_text(&position));
+}
+
+/* On narrow screens, only the first rows are below a list, and a link to the others. */
+static void draw_details(const struct ui *ui, struct grid *g, struct rect r, bool focused)
+{
+	const struct why *w = WHY(ui);
+	struct list shown = w->list;
+	bool narrow = ui_is_narrow(ui);
+
+	if (narrow && !focused)
+		shown.rows = (size_t)lines_whole_rows(&w->lines, shown.top, (int)shown.rows);
+	/* a heading is only drawn with its first row */
+	shown.rows -= w->heading && w->heading + 1 == shown.top + shown.rows &&
+	              w->heading + 1 < shown.n && shown.cur != w->heading;
+	lines_draw(&w->lines, &shown, g, r, focused && !details_only_scroll(ui));
+	if (narrow && focused) {
+		list_put_rest(&w->list, g, r);
+	} else if (narrow && shown.n > w->list.rows) {
+		struct pen more = pen_at(g, r.x + 1, r.y + (int)shown.rows, r.w - 1);
+
+		pen_put(&more, INK_LINK, "More about it");
+		ui_link_command(ui, g, r.x + 1, more.y, more.x - r.x - 1,
+		                ui->topic == ABOUT_STEP ? "why" : "enter");
+	}
+}
+
+static place_id get_details_place(const struct ui *ui)
+{
+	const struct why *w = WHY(ui);
+
+	return w->list.cur < w->lines.all.len ? w->lines.all.at[w->list.cur].place : NO_PLACE;
+}
+
+bool details_only_scroll(const struct ui *ui)
+{
+	return ui_explains_grid(ui) || (ui->open == VIEW_NONE && ui->topic == ABOUT_FILE);
+}
+
+static void move_in_details(struct ui *ui, long by)
+{
+	if (details_only_scroll(ui))
+		list_scroll(&WHY(ui)->list, by);
+	else
+		list_move(&WHY(ui)->list, by);
+}
+
+static bool leads_to_shards(const struct ui *ui)
+{
+	return get_details_place(ui) == NO_PLACE && count_skipped_shards(ui) > 1;
+}
+
+static void enter_details_line(struct ui *ui)
+{
+	if (leads_to_shards(ui))
+		ui_focus(ui, VIEW_SHARDS);
+	else
+		ui_go(ui, get_details_place(ui));
+}
+
+static void add_details_key_word(const struct ui *ui, const char *command, struct strbuf *sb)
+{
+	if (!strcmp(command, "enter") && leads_to_shards(ui))
+		sb_addf(sb, "list the %u shards", count_skipped_shards(ui));
+}
+
+/* ---- lifecycle ---- */
+
+static void init_details(struct ui *ui)
+{
+	struct why *w = WHY(ui);
+
+	w->shard = NO_SHARD;
+	w->place = NO_PLACE;
+	w->subject = (struct why_subject){.shard = NO_SHARD, .place = NO_PLACE};
+}
+
+static void release_details(struct ui *ui)
+{
+	struct why *w = WHY(ui);
+
+	lines_release(&w->lines);
+	why_release_step(ui);
+	why_release_traffic(ui);
+	named_doubt_release(&w->doubt);
+	free_all(w->harmful.at, w->delays.at, w->title.text);
+}
+
+const struct view why_view = {
+	.size = sizeof(struct why),
+	.start = init_details,
+	.release = release_details,
+	.prepare = update_details,
+	.title = draw_details_title,
+	.draw = draw_details,
+	.summary_rows = problems_rows,
+	.work = compute_details,
+	.unseen = true,
+	.place = get_details_place,
+	.move = move_in_details,
+	.word = add_details_key_word,
+	.enter = enter_details_line,
+};

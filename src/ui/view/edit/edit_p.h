@@ -1,0 +1,138 @@
+/*
+ * edit - picks up a replica in the grid, shows where it would be safe, and drops it.
+ *
+ * While a replica is held, the grid stays on the screen, and these files get its keys.
+ * pending_move.c has the keys and the mouse, move_choices.c finds what the selection means, and
+ * move_preview.c asks move_effects.c what each edit would lead to. move_words.c has all that is
+ * said, and replicas/held_replica.c draws its line.
+ */
+#ifndef UI_VIEW_EDIT_EDIT_P_H
+#define UI_VIEW_EDIT_EDIT_P_H
+
+#include "analysis/whatif/replica_table.h"
+#include "ui/core/commands_p.h"
+#include "ui/core/core_p.h"
+
+static inline bool hand_is_full(const struct ui *ui)
+{
+	return ui->hand.task != HAND_EMPTY;
+}
+
+/* ---- pending_move.c ---- */
+
+/* Holds the selected replica, or a new one, over the best column. `task` is an enum hand_task. */
+void hand_pick_up(struct ui *ui, int task);
+/* Runs a command if it has another meaning now, or refuses it. Returns false to let it run. */
+bool hand_takes_command(struct ui *ui, const struct ui_command *c);
+/* Holds the first of the choices. A new replica starts in `column`, others in their own. */
+void hand_hold_first(struct ui *ui, enum hand_task task, uint32_t column);
+/* Chooses the column of a domain, and an option inside it. Returns false if it has none. */
+bool hand_aim_at(struct ui *ui, domain_id d);
+void hand_say_how_to_end(struct ui *ui);
+/* A click while a replica is held chooses a column, and a second one drops it there. */
+void hand_click(struct ui *ui, int x);
+/* Call it after any other click, which may begin a drag. */
+void hand_press(struct ui *ui, int x, int y);
+void hand_drag(struct ui *ui, int x, bool is_released);
+/* Collects previews, and asks for missing ones. Returns whether there is more to do. */
+bool hand_work(struct ui *ui, int wait_ms);
+void hand_release(struct ui *ui);
+
+/* ---- make_leader.c ---- */
+
+/* Lets the selected replica and the leader of its shard change places, as one edit. */
+void make_leader(struct ui *ui);
+bool can_make_leader(const struct ui *ui);
+/* Returns the replica that leads while everything is up, or ANY_REPLICA. */
+uint32_t first_leader(const struct ui *ui, uint32_t shard);
+
+/* ---- typed_move.c ---- */
+
+/*
+ * Runs "move db a4 c2", or the name of a domain for a held replica. Returns false for other text.
+ */
+bool hand_takes_text(struct ui *ui, const char *text);
+
+/* ---- move_choices.c ---- */
+
+/*
+ * Lists the replicas that the selection stands for, or for HAND_ADDS a new one for each shard. A
+ * header stands for the misplaced ones in it, or else for those elsewhere.
+ */
+void list_selected_replicas(const struct ui *ui, enum hand_task task, edit_list *ret);
+/* The same for the shards and the place of an action. */
+void list_named_replicas(const struct ui *ui, enum hand_task task, const struct action *named,
+                         edit_list *ret);
+/* Returns whether hand_pick_up would find a replica to move. It is quick. */
+bool hand_can_pick_up(const struct ui *ui);
+/* Lists the edits of the held replica that end in a column. Returns the index of the best one. */
+size_t list_edits_in_column(struct ui *ui, uint32_t column, edit_list *ret);
+
+/* Returns the best other machine for it in any column, or NO_DOMAIN. */
+domain_id find_first_target(struct ui *ui);
+
+/* ---- move_preview.c ---- */
+
+/* Returns NULL if the preview isn't known yet. */
+const struct edit_preview *preview_of_edit(const struct ui *ui, const struct replica_edit *edit);
+/* Starts a query for those of the edits without a preview, unless the running one has them all. */
+void previews_request(struct ui *ui, const edit_list *edits);
+/* Returns whether the query is still running. */
+bool previews_collect(struct ui *ui, int wait_ms);
+void previews_forget(struct ui *ui);
+
+/* ---- move_effects.c ---- */
+
+/* A row of the query. Its texts are these, and then three for each fact. */
+enum { PREVIEW_REASON, PREVIEW_QUORUM, PREVIEW_UP, PREVIEW_FACTS };
+
+#define MOST_FACTS 16
+struct preview_record {
+	enum edit_verdict verdict;
+	duration latency;
+	uint32_t nfacts;
+	uint8_t styles[MOST_FACTS];
+};
+/* Writes a row for each edit that the hand of this ui asks about. */
+int write_previews(void *ui, FILE *out);
+/* Adds "1.5 ms", "local" if a write waits for no other replica, or "-" if it isn't known. */
+void sb_add_write_latency(struct strbuf *sb, duration latency);
+
+/* ---- move_words.c: what to draw. All texts are clean ---- */
+
+/* Returns "MOVING", and adds "A replica of sessions, from a4 to c2." */
+const char *sb_add_hand_headline(struct strbuf *sb, const struct ui *ui);
+
+/* Returns "drop here?", and the answer for a column: a word, or a sign if that is too long. */
+const char *hand_question(const struct ui *ui);
+struct status_look hand_answer(const struct ui *ui, uint32_t column, int cells);
+/* Returns "There is no machine for it", which "here" or "in zone-a" follows. */
+const char *why_no_edit(const struct ui *ui);
+/* Returns "Its requirements are met.", or "" if there are none or the preview hasn't arrived. */
+const char *verdict_after_drop(const struct ui *ui);
+/* Writes the verdict about the edit, and what it changes. */
+void write_hand_pane(struct pane *p, const struct ui *ui);
+/* Draws the last row of the screen. */
+void put_hand_keys(const struct ui *ui, struct pen *p);
+/* Adds all of this as sentences, for screen readers. */
+void sb_add_spoken_hand(struct strbuf *sb, const struct ui *ui);
+
+/* ---- what the grid provides: replicas/grid_selection.c ---- */
+
+#define NO_COLUMN UINT32_MAX
+typedef VEC(uint32_t) selected_shards;
+
+const struct replica_columns *grid_columns(const struct ui *ui);
+/* Returns the columns on the screen. There are none if `first` is above `last`. */
+struct column_range grid_shown_columns(const struct ui *ui);
+uint32_t grid_selected_column(const struct ui *ui);
+bool grid_is_row_selected(const struct ui *ui);
+void grid_list_selected_shards(const struct ui *ui, selected_shards *ret);
+/* Puts the cursor into the row of a shard and the column of a domain, and scrolls there. */
+void grid_select_replica(struct ui *ui, uint32_t shard, domain_id d);
+/* Returns the column at this position of the screen, or NO_COLUMN. */
+uint32_t grid_column_at(const struct ui *ui, int x);
+/* Returns whether this cell of the screen is in a row of shards, and in a column with replicas. */
+bool grid_has_replicas_at(const struct ui *ui, int x, int y);
+
+#endif

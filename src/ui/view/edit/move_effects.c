@@ -1,0 +1,360 @@
+/*
+ * move_effects - finds out what edits would lead to, in a child process. Each placement is loaded
+ * and checked as it would be after the edit, so a preview can't differ from the result.
+ */
+#include "ui/view/edit/edit_p.h"
+
+#include <string.h>
+
+#include "analysis/latency/latency.h"
+#include "base/bisect.h"
+#include "base/text.h"
+#include "engine/harm.h"
+#include "model/names.h"
+#include "output/words/phrases.h"
+#include "output/words/quorum_words.h"
+#include "output/words/vocabulary.h"
+
+/* One placement, before or after an edit. */
+struct compared_placement {
+	const struct model *m;
+	struct engine *engine;
+	const struct ui_checker *checker;
+};
+
+struct edit_comparison {
+	const struct ui *ui;
+	struct compared_placement before;
+	uint32_t *missed_before; /* [nservices + 1] see count_findings; computed when it is needed */
+	/* of the current edit */
+	const struct replica_edit *edit;
+	struct preview_record record;
+	VEC(struct strbuf) texts;
+};
+
+static struct strbuf *add_text(struct edit_comparison *c)
+{
+	vec_push(&c->texts, (struct strbuf){0});
+	return &c->texts.at[c->texts.len - 1];
+}
+
+/* ---- requirements ---- */
+
+/* Returns the service of a finding in `m`, or m->nservices if it has none there. */
+static uint32_t service_of_finding(const struct model *m, const struct diag *d)
+{
+	uint32_t service = d->service ? service_named(m, d->service, strlen(d->service)) : NO_SERVICE;
+
+	return service == NO_SERVICE ? m->nservices : service;
+}
+
+static uint32_t count_shards_of_finding(const struct diag *d)
+{
+	return d->count > 1 ? d->count : 1;
+}
+
+/* Returns how often each service of `m` misses a requirement, for the caller to free. */
+static uint32_t *count_findings(const struct model *m, const struct diag_list *found)
+{
+	uint32_t *counts = xcalloc(m->nservices + 1ul, sizeof(*counts));
+
+	VEC_EACH(d, &found->all)
+		counts[service_of_finding(m, d)] += count_shards_of_finding(d);
+	return counts;
+}
+
+static const uint32_t *count_findings_before(struct edit_comparison *c)
+{
+	CLEANUP(diag_release) struct diag_list found = {0};
+
+	if (!c->missed_before) {
+		c->before.checker->find(c->before.checker->with, c->before.engine, &found);
+		c->missed_before = count_findings(c->before.m, &found);
+	}
+	return c->missed_before;
+}
+
+static bool is_about_shard(const struct model *m, const struct diag *d, uint32_t shard)
+{
+	if (service_of_finding(m, d) != model_service_of(m, shard))
+		return false;
+	ARRAY_EACH(other, d->shards, d->shards ? count_shards_of_finding(d) : 0)
+		if (*other == shard)
+			return true;
+	return !d->shards;
+}
+
+static bool has_requirements(const struct service *sv)
+{
+	return sv->nspread || sv->nsurvive || sv->rpo.set || sv->rto.set;
+}
+
+/* Returns which services need this one, also through others, for the caller to free. */
+static bool *find_dependents(struct engine *e, uint32_t service)
+{
+	const struct model *m = engine_model(e);
+	bool *depends = xcalloc(m->nservices + 1ul, sizeof(*depends));
+
+	ARRAY_EACH(s, engine_service_order(e), m->nservices)
+		ARRAY_EACH(need, m->services[*s].needs, m->services[*s].nneeds)
+			depends[*s] |= need->service == service || depends[need->service];
+	return depends;
+}
+
+/*
+ * An edit misses the requirements if its shard does, or if it makes anything else miss one. A
+ * service without requirements stands for those of the services that need it.
+ */
+static void judge_requirements(struct edit_comparison *c, const struct compared_placement *after,
+                               struct strbuf *reason)
+{
+	const struct model *m = c->before.m;
+	uint32_t own = model_service_of(m, c->edit->shard);
+	CLEANUP(free_pointer) bool *stands_for = find_dependents(c->before.engine, own);
+	CLEANUP(diag_release) struct diag_list found = {0};
+	bool is_required = has_requirements(&m->services[own]);
+
+	after->checker->find(after->checker->with, after->engine, &found);
+	if (is_required)
+		memset(stands_for, 0, m->nservices);
+	for (uint32_t s = 0; s < m->nservices; s++)
+		is_required |= stands_for[s] && has_requirements(&m->services[s]);
+	c->record.verdict = is_required ? EDIT_MEETS : EDIT_UNREQUIRED;
+	CLEANUP(free_pointer) uint32_t *missed = count_findings(m, &found);
+
+	VEC_EACH(d, &found.all) {
+		uint32_t s = service_of_finding(m, d);
+
+		if (is_about_shard(m, d, c->edit->shard) || stands_for[s] ||
+		    missed[s] > count_findings_before(c)[s]) {
+			c->record.verdict = EDIT_MISSES;
+			sb_add(reason, d->message);
+			return;
+		}
+	}
+}
+
+/* ---- facts ---- */
+
+/* Adds what a shard does in a state, or what it would do. */
+static enum text_style add_outcome(struct strbuf *sb, const struct state *s, uint32_t shard,
+                                   bool is_future)
+{
+	const struct model *m = engine_model(state_engine(s));
+	struct shard_why why = explain_shard(s, shard);
+	struct situation now = situation_of(s, &why);
+	duration accepted = accepted_pause(&m->services[model_service_of(m, shard)]);
+	enum condition condition =
+		condition_of(now.troubles | (is_future ? troubles_of_pause(&now.outcome, accepted) : 0));
+	struct condition_details details = {
+		.pause = now.outcome.rto, .rpo = now.outcome.rpo, .waits_for = now.waits_for};
+
+	shard_why_release(&why);
+	if (is_future && !is_problem(condition)) /* a missing spare would look like a disadvantage */
+		condition = CONDITION_RUNNING;
+	if (is_future)
+		sb_add_future_condition(sb, m, condition, &details);
+	else
+		sb_add_condition(sb, m, condition, &details);
+	if (condition == CONDITION_RUNNING)
+		return INK_OK;
+	return is_future ? style_of_forecast(condition) : condition_inks[condition];
+}
+
+/* Begins a row of the comparison. Its two values follow. */
+static struct strbuf *begin_fact(struct edit_comparison *c)
+{
+	c->record.nfacts++;
+	return add_text(c);
+}
+
+static void add_outcomes(struct edit_comparison *c, struct state *const states[2], bool is_future)
+{
+	add_outcome(add_text(c), states[0], c->edit->shard, is_future);
+	c->record.styles[c->record.nfacts - 1] =
+		(uint8_t)add_outcome(add_text(c), states[1], c->edit->shard, is_future);
+}
+
+static void compare_present(struct edit_comparison *c, const struct compared_placement *after)
+{
+	struct state *now = c->ui->state, *then = state_new(after->engine);
+
+	for (size_t i = 0; i < state_position(now); i++)
+		state_step(then, state_step_at(now, i), NULL);
+	const struct situation shard = situation_of_shard(then, c->edit->shard);
+
+	sb_add_quorum(&c->texts.at[PREVIEW_QUORUM], after->m, &shard, (uint16_t[2]){0}, WORDING_SHORT);
+	sb_addf(&c->texts.at[PREVIEW_UP], "%u/%u", shard.outcome.live,
+	        shard_size(after->m, c->edit->shard));
+	sb_add(begin_fact(c), "Now");
+	add_outcomes(c, (struct state *const[]){now, then}, false);
+	state_free(then);
+}
+
+static void add_new_place(place_list *places, place_id p)
+{
+	VEC_EACH(known, places)
+		if (*known == p)
+			return;
+	vec_push(places, p);
+}
+
+static void mark_required_levels(const struct service *sv, bool levels[MAX_LEVELS + 1])
+{
+	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
+		ARRAY_EACH(step, goal->steps, goal->nsteps)
+			ARRAY_EACH(term, step->terms, step->nterms)
+				if (term->level != LEVEL_SHARED)
+					levels[term->level] = true;
+}
+
+/* Lists the places around the replicas: at the level of the columns or required, and shared. */
+static void list_failures(const struct edit_comparison *c, place_list *ret)
+{
+	const struct model *m = c->before.m;
+	uint32_t shard = c->edit->shard;
+	CLEANUP(vec_release) place_list replicas = {0};
+	bool levels[MAX_LEVELS + 1] = {false};
+
+	levels[c->ui->hand.level] = true;
+	mark_required_levels(&m->services[model_service_of(m, shard)], levels);
+	if (c->edit->to != NO_DOMAIN)
+		vec_push(&replicas, c->edit->to);
+	if (c->edit->from != NO_DOMAIN)
+		vec_push(&replicas, c->edit->from);
+	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
+		vec_push(&replicas, *d);
+	for (size_t i = 0; i < replicas.len && ret->len < MOST_FACTS; i++) {
+		for (domain_id d = replicas.at[i]; d != ROOT; d = m->domains[d].parent)
+			if (levels[m->domains[d].level])
+				add_new_place(ret, d);
+		for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
+			if (place_covers(m, p, replicas.at[i]))
+				add_new_place(ret, p);
+	}
+	if (ret->len > MOST_FACTS - 2) /* leaves room for the present and the latency */
+		ret->len = MOST_FACTS - 2;
+	vec_sort(ret, by_number);
+}
+
+/* Each failure begins with everything up, as a requirement does. */
+static void compare_failures(struct edit_comparison *c, const struct compared_placement *after)
+{
+	struct state *const states[2] = {state_new(c->before.engine), state_new(after->engine)};
+	uint32_t service = model_service_of(c->before.m, c->edit->shard);
+	CLEANUP(vec_release) place_list failures = {0};
+
+	list_failures(c, &failures);
+	for (int i = 0; i < 2; i++)
+		state_follow(states[i], &service, 1);
+	VEC_EACH(p, &failures) {
+		for (int i = 0; i < 2; i++)
+			state_step_on(states[i], VERB_KILL, p, 1);
+		sb_add_phrase(begin_fact(c), c->before.m, "If %s{place %u} fails",
+		              state_position(c->ui->state) ? "only " : "", *p);
+		add_outcomes(c, states, true);
+		for (int i = 0; i < 2; i++)
+			state_undo(states[i]);
+	}
+	for (int i = 0; i < 2; i++)
+		state_free(states[i]);
+}
+
+void sb_add_write_latency(struct strbuf *sb, duration latency)
+{
+	if (latency == DURATION_NONE)
+		sb_add(sb, "-");
+	else if (!latency)
+		sb_add(sb, "local");
+	else
+		sb_add_phrase(sb, NULL, "{time %jd}", latency);
+}
+
+static duration write_latency_of(const struct compared_placement *p, uint32_t shard)
+{
+	struct rtts *rtts = rtts_new(p->m, NULL);
+	struct shard_latency latency;
+
+	compute_latency(p->engine, rtts, shard, evaluate_healthy(p->engine, shard), &latency);
+	rtts_free(rtts);
+	return latency.of[REQUEST_WRITE].time;
+}
+
+static void compare_latencies(struct edit_comparison *c, const struct compared_placement *after)
+{
+	const duration times[2] = {write_latency_of(&c->before, c->edit->shard),
+	                           write_latency_of(after, c->edit->shard)};
+
+	c->record.latency = times[1];
+	sb_add(begin_fact(c), has_own_rtt(after->m) ? "Write latency" : "Estimated write latency");
+	for (int i = 0; i < 2; i++)
+		sb_add_write_latency(add_text(c), times[i]);
+}
+
+/* ---- one edit ---- */
+
+static void compare_with(void *context, const struct model *m, const struct ui_checker *checker)
+{
+	struct edit_comparison *c = context;
+	struct compared_placement after = {m, engine_new(m), checker};
+
+	c->record.verdict = EDIT_UNKNOWN;
+	if (checker->find)
+		judge_requirements(c, &after, &c->texts.at[PREVIEW_REASON]);
+	else
+		sb_add(&c->texts.at[PREVIEW_REASON], "requirements aren't checked here");
+	compare_present(c, &after);
+	compare_failures(c, &after);
+	compare_latencies(c, &after);
+	engine_free(after.engine);
+}
+
+/* Without a text to load again, an edit only changes the members. */
+static bool compare_with_members(struct edit_comparison *c, struct strbuf *why)
+{
+	CLEANUP(edit_log_release) struct edit_log log = {0};
+	CLEANUP(changed_shards_release) changed_shards changed = {0};
+
+	edit_log_add(&log, c->edit, 1, 0);
+	if (!edit_members(c->before.m, &log, &changed, why))
+		return false;
+	struct model *m = model_with_members(c->before.m, changed.at, changed.len);
+
+	compare_with(c, m, c->before.checker);
+	model_free_members(m);
+	return true;
+}
+
+static bool compare_edit(struct edit_comparison *c, struct strbuf *why)
+{
+	const struct ui_editor *editor = &c->ui->edits.editor;
+	CLEANUP(edit_log_release) struct edit_log log = edit_log_copy(ui_edits(c->ui));
+
+	if (!editor->preview)
+		return compare_with_members(c, why);
+	edit_log_add(&log, c->edit, 1, 0);
+	return editor->preview(editor->with, &log, compare_with, c, why);
+}
+
+int write_previews(void *context, FILE *out)
+{
+	const struct ui *ui = context;
+	struct edit_comparison c = {
+		.ui = ui, .before = {ui->m, state_first_engine(ui->state), &ui->requirements.checker}};
+
+	VEC_EACH(edit, &ui->hand.asked) {
+		CLEANUP(sb_release) struct strbuf why = {0};
+
+		c.edit = edit;
+		c.record = (struct preview_record){.verdict = EDIT_IMPOSSIBLE, .latency = DURATION_NONE};
+		vec_clear(&c.texts);
+		while (c.texts.len < PREVIEW_FACTS)
+			add_text(&c);
+		if (!compare_edit(&c, &why))
+			sb_add_clean(&c.texts.at[PREVIEW_REASON], sb_text(&why), why.len);
+		query_write_row(out, &c.record, sizeof(c.record), c.texts.at, (uint32_t)c.texts.len);
+		fflush(out);
+	}
+	free_all(c.texts.at, c.missed_before);
+	return 0;
+}

@@ -1,0 +1,288 @@
+/* move_words - all that is said about a held replica: headline, answers, pane and keys. */
+#include "ui/view/edit/edit_p.h"
+
+#include <string.h>
+
+#include "analysis/latency/latency.h"
+#include "base/ascii.h"
+#include "base/text.h"
+#include "model/names.h"
+#include "output/words/name_words.h"
+#include "output/words/phrases.h"
+
+static const char *role_word(enum role role)
+{
+	return role == ROLE_VOTER ? "replica" : role_info[role].name;
+}
+
+static bool holds_leader(const struct ui *ui)
+{
+	const struct replica_edit *e = &ui->hand.edit;
+
+	return ui->hand.task != HAND_ADDS && e->replica == first_leader(ui, e->shard);
+}
+
+const char *sb_add_hand_headline(struct strbuf *sb, const struct ui *ui)
+{
+	const struct hand *h = &ui->hand;
+	const struct replica_edit *e = &h->edit;
+	const char *role = role_word(e->role);
+
+	if (holds_leader(ui))
+		sb_add(sb, semantics_elect_leader(shard_semantics(ui->m, e->shard)) ? "The leader" : "The primary");
+	else
+		sb_addf(sb, "%s %s", *role == 'a' ? "An" : "A", role);
+	sb_add_phrase(sb, ui->m, " of {name %u}", ui->m->shards[e->shard].name);
+	if (h->task == HAND_MOVES && e->from != e->to)
+		sb_add_phrase(sb, ui->m, ", from {place %u} to {place %u}", e->from, e->to);
+	else if (h->task == HAND_MOVES)
+		sb_add_phrase(sb, ui->m, ", from {place %u}", e->from);
+	else if (h->options.len)
+		sb_add_phrase(sb, ui->m, ", on {place %u}", h->task == HAND_ADDS ? e->to : e->from);
+	sb_addc(sb, '.');
+	if (h->task == HAND_MOVES)
+		return "MOVING";
+	return h->task == HAND_ADDS ? "ADDING" : "REMOVING";
+}
+
+/* ---- the answer in each column ---- */
+
+const char *hand_question(const struct ui *ui)
+{
+	static const char *const questions[] = {
+		[HAND_MOVES] = "drop here?", [HAND_ADDS] = "add here?", [HAND_REMOVES] = "remove?"};
+
+	return questions[ui->hand.task];
+}
+
+static const struct { const char *word, *brief, *sentence; enum text_style style; } verdicts[] = {
+	[EDIT_UNREQUIRED] = {"ok", "ok", "Nothing is required of it", INK_PLAIN},
+	[EDIT_MEETS] = {"yes", "ok", "Its requirements would be met", INK_OK},
+	[EDIT_MISSES] = {"no", "no", "A requirement would be missed", INK_STOPS},
+	[EDIT_IMPOSSIBLE] = {"can't", "-", "Not possible", INK_STOPS},
+	[EDIT_UNKNOWN] = {"unknown", "?", "Unknown", INK_AT_RISK},
+};
+
+/* Returns the edit that a column shows: the one that is aimed at, or its best, or NULL. */
+static const struct replica_edit *edit_of_column(const struct hand *h, uint32_t column)
+{
+	if (column == h->column)
+		return h->options.len ? &h->edit : NULL;
+	return column < h->best.len && h->best.at[column].exists ? &h->best.at[column].edit : NULL;
+}
+
+struct status_look hand_answer(const struct ui *ui, uint32_t column, int cells)
+{
+	const struct hand *h = &ui->hand;
+	const struct replica_edit *edit = edit_of_column(h, column);
+	const struct edit_preview *preview = edit ? preview_of_edit(ui, edit) : NULL;
+
+	if (preview) {
+		const enum edit_verdict v = preview->verdict;
+		const bool fits = text_cells(verdicts[v].word) <= cells;
+
+		return (struct status_look){verdicts[v].style, fits ? verdicts[v].word : verdicts[v].brief};
+	}
+	if (edit || column >= h->best.len || !h->best.at[column].is_known)
+		return (struct status_look){INK_FAINT, glyph(ui->ascii, GLYPH_PENDING)};
+	return (struct status_look){INK_FAINT, "-"};
+}
+
+/* ---- the pane ---- */
+
+/* Adds "On c2, in rack-c1", or "Without a4". */
+static void add_pane_title(struct strbuf *sb, const struct ui *ui)
+{
+	const struct replica_edit *e = &ui->hand.edit;
+
+	if (e->to == NO_DOMAIN) {
+		sb_add_phrase(sb, ui->m, "Without {place %u}", e->from);
+		return;
+	}
+	domain_id parent = ui->m->domains[e->to].parent;
+
+	sb_add_phrase(sb, ui->m, "On {place %u}", e->to);
+	if (ui->m->domains[parent].level > grid_columns(ui)->level)
+		sb_add_phrase(sb, ui->m, ", in {place %u}", parent);
+}
+
+static bool is_changed(const struct compared_fact *fact)
+{
+	return strcmp(fact->before, fact->after) != 0;
+}
+
+const char *why_no_edit(const struct ui *ui)
+{
+	return ui->hand.task == HAND_REMOVES ? "It has no replica" : "There is no machine for it";
+}
+
+const char *verdict_after_drop(const struct ui *ui)
+{
+	const struct edit_preview *preview = preview_of_edit(ui, &ui->hand.edit);
+
+	if (preview && preview->verdict == EDIT_MEETS)
+		return "Its requirements are met.";
+	return preview && preview->verdict == EDIT_MISSES ? "A requirement is missed." : "";
+}
+
+/* Returns the preview to explain. Before the replica has moved, that is why it can't, if so. */
+static const struct edit_preview *explained_preview(const struct ui *ui)
+{
+	const struct edit_preview *impossible = NULL;
+
+	if (ui->hand.edit.from != ui->hand.edit.to)
+		return preview_of_edit(ui, &ui->hand.edit);
+	VEC_EACH(preview, &ui->hand.previews) {
+		if (preview->verdict == EDIT_IMPOSSIBLE)
+			impossible = preview;
+		else if (preview->edit.from != preview->edit.to)
+			return preview_of_edit(ui, &ui->hand.edit);
+	}
+	return impossible ? impossible : preview_of_edit(ui, &ui->hand.edit);
+}
+
+static void write_change(struct pane *p, const struct compared_fact *fact)
+{
+	p->lines.section++;
+	lines_begin(&p->lines, NO_PLACE);
+	lines_addf(&p->lines, INK_PLAIN, "%s: ", fact->label);
+	lines_add(&p->lines, fact->style, fact->after);
+	lines_addf(&p->lines, INK_PLAIN, " instead of %s.", fact->before);
+	lines_wrap_last(&p->lines, p->width);
+}
+
+void write_hand_pane(struct pane *p, const struct ui *ui)
+{
+	const struct edit_preview *preview = explained_preview(ui);
+
+	if (!ui->hand.options.len) {
+		pane_fact(p, INK_FAINT, "%s here.", why_no_edit(ui));
+		return;
+	}
+	add_pane_title(&p->title, ui);
+	if (!preview)
+		return;
+	pane_fact(p, verdicts[preview->verdict].style, "%s%s%s.", verdicts[preview->verdict].sentence,
+	          *preview->reason ? ": " : "", preview->reason);
+	if (preview->verdict == EDIT_IMPOSSIBLE && ui->hand.task == HAND_REMOVES && holds_leader(ui) &&
+	    shard_size(ui->m, preview->edit.shard) > 1)
+		pane_fact(p, INK_PLAIN, "Make another replica the leader first: select it, and %s %s.",
+		          ui_press_word(ui, "press"), ui_key(ui, "make-leader"));
+	ARRAY_EACH(fact, preview->facts, preview->nfacts)
+		if (is_changed(fact))
+			write_change(p, fact);
+}
+
+/* ---- keys ---- */
+
+static domain_id edited_machine(const struct replica_edit *e)
+{
+	return e->to == NO_DOMAIN ? e->from : e->to;
+}
+
+static size_t index_of_aimed_option(const struct hand *h)
+{
+	size_t i = 0;
+
+	while (h->options.at[i].to != h->edit.to || h->options.at[i].replica != h->edit.replica)
+		i++;
+	return i;
+}
+
+/* Adds "node: c1 [c2] c3 c4", or "node 2 of 40" if that needs more than `cells`. */
+static void add_options(struct strbuf *sb, const struct ui *ui, int cells)
+{
+	const struct hand *h = &ui->hand;
+	size_t aimed = index_of_aimed_option(h);
+	CLEANUP(sb_release) struct strbuf names = {0};
+
+	sb_add_place_level(sb, ui->m, edited_machine(&h->edit), false);
+	for (size_t i = 0; i < h->options.len && text_cells(sb_text(&names)) <= cells; i++)
+		sb_add_phrase(&names, ui->m, i == aimed ? " [{text %s}]" : " {text %s}",
+		              place_name(ui->m, edited_machine(&h->options.at[i])));
+	if (text_cells(sb_text(sb)) + 1 + text_cells(sb_text(&names)) <= cells)
+		sb_addf(sb, ":%s", sb_text(&names));
+	else
+		sb_addf(sb, " %zu of %zu", aimed + 1, h->options.len);
+}
+
+static const char *const drop_words[] = {
+	[HAND_MOVES] = "drop", [HAND_ADDS] = "add", [HAND_REMOVES] = "remove"};
+
+#define KEY_GAP 3
+
+/* Draws a key and its label if they fit. A touch screen has only the label, as a button. */
+static void put_hand_key(const struct ui *ui, struct pen *p, const char *command, const char *keys,
+                         const char *label)
+{
+	int x = p->x;
+
+	if (!ui->touch && text_cells(keys) + 1 + text_cells(label) <= pen_room(p)) {
+		pen_put(p, INK_KEY, keys);
+		pen_putf(p, INK_FAINT, " %s", label);
+	} else if (ui->touch && text_cells(label) <= pen_room(p)) {
+		pen_putf(p, INK_STRONG, "%c%s", ascii_upper(*label), label + 1);
+	}
+	ui_link_command(ui, p->g, x, p->y, p->x - x, command);
+	pen_skip(p, p->x > x ? KEY_GAP : 0);
+}
+
+void put_hand_keys(const struct ui *ui, struct pen *p)
+{
+	const struct hand *h = &ui->hand;
+	bool is_next_other = h->choices.at[(h->choice + 1) % h->choices.len].shard != h->edit.shard;
+	const char *vertical = ui->ascii ? "Up/Dn" : "↑↓";
+	CLEANUP(sb_release) struct strbuf level = {0}, options = {0};
+
+	sb_add_level_word(&level, ui->m, grid_columns(ui)->level, false);
+	if (!ui->touch)
+		put_hand_key(ui, p, "unfold", ui->ascii ? "<->" : "←→", sb_text(&level));
+	put_hand_key(ui, p, "enter", ui_key(ui, "enter"), drop_words[h->task]);
+	put_hand_key(ui, p, "back", ui_key(ui, "back"), "cancel");
+	if (h->choices.len > 1)
+		put_hand_key(ui, p, "next-panel", ui_key(ui, "next-panel"),
+		             is_next_other ? "next shard" : "next replica");
+	if (h->options.len < 2)
+		return;
+	add_options(&options, ui, ui->touch ? 0 : pen_room(p) - text_cells(vertical) - 1);
+	put_hand_key(ui, p, "down", vertical, sb_text(&options));
+}
+
+/* ---- for screen readers ---- */
+
+static void add_spoken_columns(struct strbuf *sb, const struct ui *ui)
+{
+	struct column_range shown = grid_shown_columns(ui);
+
+	for (uint32_t i = shown.first; i <= shown.last; i++) {
+		const struct replica_edit *edit = edit_of_column(&ui->hand, i);
+
+		if (!edit)
+			continue;
+		sb_add_phrase(sb, ui->m, "%sIn {place %u}, on {place %u}",
+		              i == ui->hand.column ? "Selected: " : "", grid_columns(ui)->all.at[i],
+		              edited_machine(edit));
+		const struct edit_preview *preview = preview_of_edit(ui, edit);
+
+		if (preview) {
+			sb_addf(sb, ": %s. Write latency: %s", verdicts[preview->verdict].sentence,
+			        has_own_rtt(ui->m) || preview->latency <= 0 ? "" : "estimated ");
+			sb_add_write_latency(sb, preview->latency);
+		}
+		sb_add(sb, ".\n");
+	}
+}
+
+void sb_add_spoken_hand(struct strbuf *sb, const struct ui *ui)
+{
+	CLEANUP(pane_release) struct pane p = {.width = UI_MAX_W};
+
+	add_spoken_columns(sb, ui);
+	write_hand_pane(&p, ui);
+	if (p.title.len)
+		sb_addf(sb, "%s:\n", sb_text(&p.title));
+	sb_add_lines(sb, &p.lines);
+	if (ui->typed)
+		sb_addf(sb, "Type enter to %s it, back to cancel, or the name of another domain.\n",
+		        drop_words[ui->hand.task]);
+}

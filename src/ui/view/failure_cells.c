@@ -1,0 +1,65 @@
+/* failure_cells - the levels and effects that the lists of failures share. */
+#include "ui/view/view_p.h"
+
+#include "output/words/name_words.h"
+
+/* ---- levels ---- */
+
+unsigned next_level(const struct ui *ui, unsigned level, int by, bool all)
+{
+	unsigned n = ui->m->nlevels + 2, at = level == LEVEL_SHARED ? n - 1 : level;
+
+	for (unsigned tried = 0; tried < n; tried++) {
+		at = (at + n + (unsigned)by) % n;
+		if (at == LEVEL_ALL ? all : at < n - 1 ? ui->m->level_count[at] > 0 : ui->m->nshared > 0)
+			break;
+	}
+	return at == n - 1 ? LEVEL_SHARED : at;
+}
+
+uint8_t ui_widest_level(const struct ui *ui)
+{
+	uint8_t most = 1;
+
+	for (uint8_t level = 1; level <= ui->m->nlevels; level++) {
+		if (ui->m->level_count[level] >= 3)
+			return level;
+		if (ui->m->level_count[level] > ui->m->level_count[most])
+			most = level;
+	}
+	return most;
+}
+
+void put_level_setting(const struct ui *ui, struct pen *p, unsigned level)
+{
+	CLEANUP(sb_release) struct strbuf name = {0};
+
+	if (level == LEVEL_ALL)
+		sb_add(&name, "all levels");
+	else
+		sb_add_level_word(&name, ui->m, (uint8_t)level, true);
+	if (ui_is_narrow(ui)) {
+		pen_put(p, INK_FAINT, sb_text(&name));
+		return;
+	}
+	pen_put(p, INK_KEY, ui->ascii ? "< >" : "←→");
+	pen_putf(p, INK_FAINT, " %s", sb_text(&name));
+}
+
+/* ---- effects ---- */
+
+static const char *const effect_names[TARGETS + 1] = {
+	[TARGET_WRITES] = "writes only", [TARGET_READS] = "reads only", [TARGET_DATA] = "data only",
+	[TARGETS] = "all effects",
+};
+
+const char *effects_next(unsigned shown)
+{
+	return effect_names[(shown + 1) % (TARGETS + 1)];
+}
+
+void put_effects_setting(struct pen *p, unsigned shown)
+{
+	if (shown != ALL_EFFECTS)
+		pen_putf(p, INK_PLAIN, "%s  ", effect_names[shown]);
+}

@@ -1,0 +1,195 @@
+/*
+ * map_replicas - roles of replicas for the map: of a single shard, or counted by domain for a whole
+ * service. Counting is done in slices whenever the state changes.
+ */
+#include "ui/view/map/map_p.h"
+
+#include <stdlib.h>
+
+#include "analysis/whatif/leaders.h"
+
+const char *role_word(uint8_t role)
+{
+	return role == ROLE_VOTER ? "replica" : role_info[role].name;
+}
+
+const char *replica_role_name(const struct ui *ui, uint32_t shard, uint32_t i)
+{
+	const struct leaders leaders = find_leaders(ui->state, shard);
+
+	return is_known_leader(&leaders, i) ? "leader" : role_word(shard_roles(ui->m, shard)[i]);
+}
+
+/* ---- counts for a whole service ---- */
+
+static const struct { char letter; const char *name; } replica_kinds[REPLICA_KINDS] = {
+	[REPLICA_LEADER] = {'L', "leader"}, [REPLICA_VOTER] = {'R', "replica"},
+	[REPLICA_WITNESS] = {'w', "witness"}, [REPLICA_ARBITER] = {'a', "arbiter"},
+	[REPLICA_LEARNER] = {'l', "learner"}, [REPLICA_STANDBY] = {'s', "standby"},
+	[REPLICA_BACKUP] = {'b', "backup"}, [REPLICA_DOWN] = {'x', "down"},
+};
+
+static enum replica_kind kind_among(const struct ui *ui, uint32_t shard, uint32_t i,
+                                    const struct leaders *leaders)
+{
+	static const enum replica_kind by_role[ROLES] = {
+		[ROLE_VOTER] = REPLICA_VOTER, [ROLE_FOLLOWER] = REPLICA_VOTER,
+		[ROLE_WITNESS] = REPLICA_WITNESS, [ROLE_ARBITER] = REPLICA_ARBITER,
+		[ROLE_LEARNER] = REPLICA_LEARNER, [ROLE_STANDBY] = REPLICA_STANDBY,
+		[ROLE_BACKUP] = REPLICA_BACKUP,
+	};
+
+	if (state_gone(ui->state, shard_places(ui->m, shard)[i]))
+		return REPLICA_DOWN;
+	return is_known_leader(leaders, i) ? REPLICA_LEADER : by_role[shard_roles(ui->m, shard)[i]];
+}
+
+static enum replica_kind kind_of_replica(const struct ui *ui, uint32_t shard, uint32_t i)
+{
+	const struct leaders leaders = find_leaders(ui->state, shard);
+
+	return kind_among(ui, shard, i, &leaders);
+}
+
+/* Shards with the same transition have the same leaders. */
+static void count_replicas(const struct ui *ui, struct replica_counts *st, uint32_t end)
+{
+	CLEANUP(table_release) struct table index = {0};
+	CLEANUP(vec_release) VEC(struct leaders) leaders = {0};
+
+	for (; st->next_shard < end; st->next_shard++) {
+		const uint32_t shard = st->next_shard;
+		const uint32_t at =
+			table_find_or_add(&index, state_transition(ui->state, shard), (uint32_t)leaders.len);
+
+		if (at == leaders.len)
+			vec_push(&leaders, find_leaders(ui->state, shard));
+		for (uint32_t i = 0; i < shard_size(ui->m, shard); i++)
+			st->sums[shard_places(ui->m, shard)[i] + 1]
+					[kind_among(ui, shard, i, &leaders.at[at])]++;
+	}
+}
+
+bool replica_counts_work(struct ui *ui, uint32_t service, uint32_t *budget)
+{
+	struct replica_counts *st = &MAP(ui)->replica_counts;
+	uint32_t end = ui->m->services[service].first_shard + ui->m->services[service].nshards;
+
+	if (!st->sums || st->service != service || st->version != state_version(ui->state)) {
+		st->service = service;
+		st->version = state_version(ui->state);
+		st->next_shard = ui->m->services[service].first_shard;
+		st->known = false;
+		free(st->sums);
+		st->sums = xcalloc(ui->m->ndomains + 1ul, sizeof(*st->sums));
+	}
+	const uint32_t n = end - st->next_shard < *budget ? end - st->next_shard : *budget;
+
+	count_replicas(ui, st, st->next_shard + n);
+	*budget -= n;
+	if (st->next_shard == end && !st->known) {
+		/*
+		 * Turns the counts of each domain into prefix sums, so that the count of any subtree is a
+		 * difference.
+		 */
+		for (domain_id d = 0; d < ui->m->ndomains; d++)
+			for (int k = 0; k < REPLICA_KINDS; k++)
+				st->sums[d + 1][k] += st->sums[d][k];
+		st->known = true;
+	}
+	return !st->known;
+}
+
+void sb_add_replica_counts(struct strbuf *sb, const struct ui *ui, domain_id d)
+{
+	const struct replica_counts *st = &MAP(ui)->replica_counts;
+	bool any = false;
+
+	if (!st->known || st->version != state_version(ui->state)) {
+		sb_add(sb, glyph(ui->ascii, GLYPH_PENDING));
+		return;
+	}
+	for (int k = 0; k < REPLICA_KINDS; k++) {
+		uint32_t n = st->sums[ui->m->domains[d].end][k] - st->sums[d][k];
+		char text[16];
+
+		if (!n)
+			continue;
+		sb_addf(sb, "%s%c%s", any ? " " : "", replica_kinds[k].letter, n > 1 ? short_number(n, text) : "");
+		any = true;
+	}
+}
+
+void put_replica_letters(const struct ui *ui, struct pen *p)
+{
+	const struct replica_counts *st = &MAP(ui)->replica_counts;
+	uint32_t shard = shard_on_map(ui);
+
+	for (int k = 0; k < REPLICA_KINDS; k++) {
+		uint32_t n = shard == NO_SHARD && st->known ? st->sums[ui->m->ndomains][k] : 0;
+
+		for (uint32_t i = 0; shard != NO_SHARD && i < shard_size(ui->m, shard); i++)
+			n += (int)kind_of_replica(ui, shard, i) == k;
+		if (!n)
+			continue;
+		pen_putf(p, INK_STRONG, "%c", replica_kinds[k].letter);
+		pen_putf(p, INK_FAINT, " %s  ", replica_kinds[k].name);
+	}
+}
+
+/* ---- a single shard ---- */
+
+uint32_t shard_on_map(const struct ui *ui)
+{
+	if (MAP(ui)->service != NO_SERVICE)
+		return NO_SHARD;
+	return ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : ui->mapped;
+}
+
+bool shows_replicas(const struct ui *ui)
+{
+	return MAP(ui)->service != NO_SERVICE || shard_on_map(ui) != NO_SHARD;
+}
+
+bool uses_replica_letters(const struct ui *ui)
+{
+	enum map_form form = MAP(ui)->form;
+
+	return !ui_is_narrow(ui) && shard_on_map(ui) != NO_SHARD &&
+	       (form == FORM_INLINE || form == FORM_BARE);
+}
+
+static void add_replica(const struct ui *ui, struct strbuf *sb, uint32_t shard, uint32_t i)
+{
+	sb_add(sb, sb->len ? ", " : "");
+	if (uses_replica_letters(ui))
+		sb_addc(sb, replica_kinds[kind_of_replica(ui, shard, i)].letter);
+	else
+		sb_add(sb, replica_role_name(ui, shard, i));
+}
+
+void sb_add_own_replicas(const struct ui *ui, struct strbuf *sb, domain_id d)
+{
+	uint32_t shard = shard_on_map(ui);
+
+	for (uint32_t i = 0; shard != NO_SHARD && i < shard_size(ui->m, shard); i++)
+		if (shard_places(ui->m, shard)[i] == d)
+			add_replica(ui, sb, shard, i);
+}
+
+/* Side by side, nodes have only room for letters, and their racks none. */
+void sb_add_replicas(const struct ui *ui, struct strbuf *sb, domain_id d)
+{
+	uint32_t shard = shard_on_map(ui);
+	bool letters = uses_replica_letters(ui);
+
+	if (MAP(ui)->service != NO_SERVICE && d < ui->m->ndomains)
+		sb_add_replica_counts(sb, ui, d);
+	for (uint32_t i = 0; shard != NO_SHARD && d < ui->m->ndomains && i < shard_size(ui->m, shard);
+	     i++) {
+		place_id at = shard_places(ui->m, shard)[i];
+
+		if (domain_contains(ui->m, d, at) && (!letters || at == d))
+			add_replica(ui, sb, shard, i);
+	}
+}

@@ -1,0 +1,352 @@
+/*
+ * suggest_view - the answer of `suggest` for the selected shard, or for the whole file if a domain
+ * is selected: the moves, and then other changes for what they leave. A background process tries
+ * them.
+ */
+#include "ui/view/overlay_p.h"
+
+#include <stdio.h>
+
+#include "advice/adviser.h"
+#include "analysis/fault.h"
+#include "output/suggest/suggest_text.h"
+#include "output/suggest/suggest_words.h"
+#include "output/words/advice_words.h"
+#include "output/words/phrases.h"
+
+#define MAX_SECONDS 20.0 /* time limit for the whole file */
+
+struct proposal {
+	struct list list;
+	uint32_t shard; /* or NO_SHARD for the whole file */
+};
+#define PROPOSAL(of) VIEW_STATE(of, struct proposal, VIEW_MOVES)
+
+/* ---- in the background process ---- */
+
+enum { COL_SHARD, COL_MOVE, COLUMNS };
+
+/* The settings and the edits of a row follow this. A row that Enter can't apply has no record. */
+struct change_record {
+	uint32_t nsettings, nedits;
+	uint32_t is_move; /* such rows come first, and are always applied */
+};
+
+static void write_change_row(FILE *out, struct answer_form *a, const struct model_change *change,
+                             bool is_suggested_move)
+{
+	const struct change_record head = {(uint32_t)change->nsettings, (uint32_t)change->nedits,
+	                                   is_suggested_move};
+	CLEANUP(sb_release) struct strbuf record = {0};
+
+	sb_addn(&record, (const char *)&head, sizeof(head));
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		sb_addn(&record, (const char *)setting, sizeof(*setting));
+	ARRAY_EACH(edit, change->edits, change->nedits)
+		sb_addn(&record, (const char *)edit, sizeof(*edit));
+	overlay_write_row(out, a, record.text, record.len);
+}
+
+static const struct diag *first_miss_of(const struct suggestions *s, uint32_t service)
+{
+	VEC_EACH(d, &s->missed.all)
+		if (d->fault && d->fault->service == service)
+			return d;
+	return NULL;
+}
+
+static void explain_moves(struct answer_form *a, const struct ui *ui, const struct suggestions *s,
+                          const struct shard_moves *g)
+{
+	const struct diag *left = first_miss_of(s, model_service_of(ui->m, g->shard));
+
+	if (left)
+		answer_headline(a, NULL, TONE_PLAIN, "This remains: %s.", left->message);
+	else if (!g->why_incomplete)
+		answer_headline(a, NULL, TONE_PLAIN, "{shard %u} then meets its requirements.", g->shard);
+	VEC_EACH(change, &s->latencies)
+		if (change->service == model_service_of(ui->m, g->shard))
+			answer_line(a, LABEL_THEN, "%s", TEXT(&a->arena, sb_add_latency_change, ui->m, change));
+	if (has_nothing_to_copy(ui->state, g->shard))
+		answer_line(a, LABEL_RISK, "the moves don't bring back its data");
+	if (!g->fewest)
+		answer_line(a, LABEL_NOT_CHECKED, "fewer moves: the search limit was reached");
+}
+
+static void write_moves(FILE *out, const struct ui *ui, const struct suggestions *s,
+                        const struct shard_moves *g)
+{
+	struct answer_form a = {.model = ui->m};
+
+	ARRAY_EACH(move, g->moves, g->nmoves) {
+		const struct replica_edit edit = {move->shard, move->replica, move->from, move->to,
+		                                  shard_roles(ui->m, move->shard)[move->replica]};
+
+		answer_row(&a);
+		answer_cell(&a, TONE_STRONG, "{name %u}", ui->m->shards[g->shard].name);
+		answer_cell(&a, TONE_PLAIN, "move from {place %u} to {place %u}", move->from, move->to);
+		explain_moves(&a, ui, s, g);
+		write_change_row(out, &a, &(struct model_change){.edits = &edit, .nedits = 1}, true);
+	}
+}
+
+static void add_reason(struct answer_form *a, const struct suggestions *s,
+                       const struct advice *advice)
+{
+	VEC_EACH(d, &s->missed.all)
+		for (size_t i = 0; d->advice && i < d->advice->n; i++)
+			if (is_same_change(&d->advice->at[i].change, &advice->change)) {
+				answer_line(a, LABEL_WHY, "%s", d->message);
+				return;
+			}
+}
+
+static void write_advice(FILE *out, const struct suggestions *s, const struct advice *tried)
+{
+	enum { STEPS_SHOWN = 6 };
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) advice_lines steps = {0};
+	const struct advice advice = advice_on_listed_machines(&arena, tried);
+	struct answer_form a = {.model = advice.model};
+
+	list_advice_steps(&arena, &advice, STEPS_SHOWN, &steps);
+	answer_row(&a);
+	answer_cell(&a, TONE_STRONG, "{service %u}", service_of_advice(&advice));
+	if (advice.kind == ADVICE_LACKS) {
+		answer_cell(&a, TONE_WARNING, "lacks %s", steps.at->text);
+		answer_headline(&a, NULL, TONE_PLAIN, "No edit helps until the topology has that.");
+		overlay_write_row(out, &a, NULL, 0);
+		return;
+	}
+	answer_cell(&a, advice.kind == ADVICE_ACCEPTS ? TONE_WARNING : TONE_PLAIN,
+	            steps.len > 1 ? "%s%s, and more" : "%s%s",
+	            advice.kind == ADVICE_ACCEPTS ? "or, " : "", steps.at->text);
+	add_reason(&a, s, tried);
+	VEC_EACH(step, &steps)
+		answer_line(&a, LABEL_FIX, "%s", step->text);
+	answer_add_advice_notes(&a, &advice);
+	write_change_row(out, &a, &advice.change, false);
+}
+
+static void write_advice_of_kind(FILE *out, const struct suggestions *s, enum advice_kind kind)
+{
+	CLEANUP(vec_release) suggested_advice all = {0};
+
+	list_suggested_advice(s, NO_SERVICE, &all);
+	VEC_EACH(advice, &all)
+		if (advice->kind == kind)
+			write_advice(out, s, advice);
+}
+
+static void write_dead_end(FILE *out, const struct model *m, const char *name, const char *why)
+{
+	struct answer_form a = {.model = m};
+
+	answer_row(&a);
+	answer_cell(&a, TONE_STRONG, "{text %s}", name);
+	answer_cell(&a, TONE_WARNING, "no fix was found");
+	answer_line(&a, LABEL_WHY, "%s", why);
+	overlay_write_row(out, &a, NULL, 0);
+}
+
+static bool has_real_advice(const struct suggestions *s, uint32_t service)
+{
+	CLEANUP(vec_release) suggested_advice all = {0};
+
+	list_suggested_advice(s, service, &all);
+	VEC_EACH(advice, &all)
+		if (advice->kind != ADVICE_ACCEPTS)
+			return true;
+	return false;
+}
+
+/* These rows come before those that only accept a risk, so that the cursor never starts on one. */
+static void write_dead_ends(FILE *out, const struct model *m, const struct suggestions *s)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	VEC_EACH(d, &s->missed.all)
+		if (!d->fault || !has_real_advice(s, d->fault->service))
+			write_dead_end(out, m, d->service ? d->service : "-", d->message);
+	VEC_EACH(u, &s->unsolved)
+		if (!first_miss_of(s, model_service_of(m, u->shard)))
+			write_dead_end(out, m, str_text(m->strings, m->shards[u->shard].name),
+			               TEXT(&arena, sb_add_dead_end, m, u->why));
+}
+
+static void write_summary(FILE *out, const struct ui *ui, const struct suggestions *s, bool is_late)
+{
+	struct answer_form a = {.model = ui->m};
+
+	if (is_late)
+		answer_headline(&a, NULL, TONE_PLAIN, "Nothing was found in time.");
+	else if (s->ndoubts)
+		answer_headline(&a, NULL, TONE_PLAIN,
+		                "Nothing has to move, but requirements are in doubt.");
+	else if (PROPOSAL(ui)->shard != NO_SHARD)
+		answer_headline(&a, NULL, TONE_PLAIN, "Nothing has to change for {shard %u}%s.",
+		                PROPOSAL(ui)->shard,
+		                TEXT(&a.arena, sb_add_wait_for_drained, ui->state, NULL));
+	else
+		answer_headline(&a, NULL, TONE_PLAIN, "Nothing has to change: all requirements are met%s.",
+		                TEXT(&a.arena, sb_add_wait_for_drained, ui->state, NULL));
+	ARRAY_EACH(doubt, s->doubts, s->ndoubts)
+		answer_line(&a, LABEL_UNKNOWN, "%s", *doubt);
+	if (is_late)
+		answer_line(&a, LABEL_NOT_CHECKED, "the rest, because the search stopped after 20 s");
+	overlay_write_summary(out, &a);
+}
+
+static int write_suggestions(void *context, FILE *out)
+{
+	const struct ui *ui = context;
+	struct work_limit work_limit = {.deadline = monotonic_now() + MAX_SECONDS};
+	const struct ui_checker *checker = &ui->requirements.checker;
+	const uint32_t shard = PROPOSAL(ui)->shard;
+	struct suggest_question q = {.service = NO_SERVICE};
+	struct analysis *a = analysis_after(ui->state);
+	CLEANUP(suggestions_release) struct suggestions s = {0};
+
+	if (shard != NO_SHARD)
+		q = (struct suggest_question){.service = model_service_of(ui->m, shard), .shard = &shard};
+	analysis_set_work_limit(a, &work_limit);
+	advise_moves(a, &checker->text, &q, (struct finding_filter){checker->suppress, checker->with},
+	             &s);
+	analysis_free(a);
+	VEC_EACH(g, &s.shards)
+		write_moves(out, ui, &s, g);
+	write_advice_of_kind(out, &s, ADVICE_CHANGES);
+	write_advice_of_kind(out, &s, ADVICE_LACKS);
+	write_dead_ends(out, ui->m, &s);
+	write_advice_of_kind(out, &s, ADVICE_ACCEPTS);
+	write_summary(out, ui, &s, work_ended(&work_limit));
+	return 0;
+}
+
+static uint64_t subject_of_moves(const struct ui *ui)
+{
+	return PROPOSAL(ui)->shard;
+}
+
+/* ---- the table ---- */
+
+static const struct sheet_column move_columns[COLUMNS] = {
+	[COL_SHARD] = {"Shard", "Service", .max_cells = 40},
+	[COL_MOVE] = {"Change", .max_cells = 0},
+};
+
+static void add_moves_question(const struct ui *ui, struct strbuf *sb)
+{
+	if (PROPOSAL(ui)->shard == NO_SHARD)
+		sb_add(sb, "What should change?");
+	else
+		sb_add_phrase(sb, ui->m, "What should change for {shard %u}?", PROPOSAL(ui)->shard);
+}
+
+static const struct sheet moves_sheet = {
+	.name = "Moves",
+	.columns = move_columns,
+	.ncolumns = COLUMNS,
+	.add_question = add_moves_question,
+	OVERLAY_SHEET,
+};
+
+/* ---- keys ---- */
+
+static bool open_moves(struct ui *ui)
+{
+	struct proposal *p = PROPOSAL(ui);
+
+	if (ui->requirements.checker.is_grader) {
+		ui_say(ui, "This is an exercise, so the fix is yours to find.");
+		return false;
+	}
+	p->shard = ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : NO_SHARD;
+	p->list = (struct list){0};
+	return true;
+}
+
+bool moves_can_be_tried(const struct ui *ui)
+{
+	return overlay_selected_record(ui).size && overlay_is_complete(ui);
+}
+
+static struct model_change change_of_record(const struct change_record *record)
+{
+	const struct setting_edit *settings = (const struct setting_edit *)(record + 1);
+
+	return (struct model_change){(const struct replica_edit *)(settings + record->nsettings),
+	                             record->nedits, settings, record->nsettings};
+}
+
+/* Lists the moves, apart from those that are impossible. A message names one of these. */
+static void list_possible_moves(struct ui *ui, edit_list *ret)
+{
+	for (size_t row = 0; overlay_record(ui, row).size; row++) {
+		const struct change_record *record = overlay_record(ui, row).at;
+
+		if (!record->is_move)
+			return;
+		const struct replica_edit *move = change_of_record(record).edits;
+		if (edits_check_shard(ui, move->shard))
+			vec_push(ret, *move);
+	}
+}
+
+/* Makes all moves and the selected change as one group of edits, because they were tried so. */
+static void apply_selected(struct ui *ui)
+{
+	CLEANUP(vec_release) edit_list edits = {0};
+	struct model_change change = {0};
+
+	if (!moves_can_be_tried(ui)) {
+		ui_say(ui, overlay_is_complete(ui) ? "There is no edit to apply here" :
+		                                     "Still trying changes: wait until all are known");
+		return;
+	}
+	const struct change_record *selected = overlay_selected_record(ui).at;
+	list_possible_moves(ui, &edits);
+	if (!selected->is_move)
+		change = change_of_record(selected);
+	ARRAY_EACH(edit, change.edits, change.nedits) {
+		if (!edits_check_shard(ui, edit->shard))
+			return;
+		vec_push(&edits, *edit);
+	}
+	change.edits = edits.at;
+	change.nedits = edits.len;
+	if (change.nedits || change.nsettings)
+		edits_make_change(ui, &change);
+}
+
+static size_t count_moves(const struct ui *ui)
+{
+	size_t n = 0;
+
+	while (overlay_record(ui, n).size &&
+	       ((const struct change_record *)overlay_record(ui, n).at)->is_move)
+		n++;
+	return n;
+}
+
+static void label_enter(const struct ui *ui, const char *command, struct strbuf *sb)
+{
+	if (strcmp(command, "enter") != 0 || !moves_can_be_tried(ui) || !count_moves(ui))
+		return;
+	const struct change_record *selected = overlay_selected_record(ui).at;
+	sb_add_phrase(sb, NULL,
+	              selected->is_move ? "apply {count %zu|move|moves}" :
+	                                  "apply this and {count %zu|move|moves}",
+	              count_moves(ui));
+}
+
+const struct view moves_view = {
+	.size = sizeof(struct proposal),
+	.sheet = &moves_sheet,
+	OVERLAY_VIEW,
+	.query = write_suggestions,
+	.subject = subject_of_moves,
+	.open = open_moves,
+	.enter = apply_selected,
+	.word = label_enter,
+};

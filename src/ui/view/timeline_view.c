@@ -1,0 +1,373 @@
+/*
+ * timeline_view - all steps of the session, with undone ones and other branches, and the condition
+ * of each service after them.
+ */
+#include "ui/view/health_cells_p.h"
+
+#include "base/prose.h"
+#include "base/text.h"
+#include "model/shown_services.h"
+#include "ui/core/ui_actions_p.h"
+#include "ui/view/view_p.h"
+
+struct timeline {
+	struct list list;
+	VEC(uint32_t) rows; /* step numbers */
+	uint64_t version;  /* version of the history that `rows` is for */
+	uint32_t selected;
+	uint32_t *services; /* the shown ones; those that any step has hurt come first */
+	int ncolumns;       /* how many of them have a column */
+};
+#define TIMELINE(of) VIEW_STATE(of, struct timeline, VIEW_TIMELINE)
+
+uint32_t timeline_selected(const struct ui *ui)
+{
+	return TIMELINE(ui)->selected;
+}
+
+/* ---- rows, by branch ---- */
+
+static size_t row_of_step(const struct ui *ui, uint32_t at)
+{
+	const struct timeline *t = TIMELINE(ui);
+	size_t i = 0;
+
+	while (i < t->rows.len && t->rows.at[i] != at)
+		i++;
+	return i < t->rows.len ? i : 0;
+}
+
+/* Updates the rows after a change of the history. The cursor stays on its step. */
+static void update_timeline_rows(struct ui *ui)
+{
+	struct timeline *t = TIMELINE(ui);
+
+	if (t->version == ui->history.version && t->rows.len)
+		return;
+	vec_clear(&t->rows);
+	for (uint32_t b = 0; b < ui->history.branches; b++)
+		for (uint32_t i = 0; i < ui->history.all.len; i++)
+			if (step_history_step(ui, i)->branch == b && !step_history_step(ui, i)->dropped)
+				vec_push(&TIMELINE(ui)->rows, i);
+	t->version = ui->history.version;
+	if (step_history_step(ui, t->selected)->dropped)
+		t->selected = step_history_here(ui);
+	list_follow(&t->list, t->rows.len, row_of_step(ui, t->selected));
+}
+
+void timeline_select(struct ui *ui, uint32_t at)
+{
+	update_timeline_rows(ui);
+	TIMELINE(ui)->selected = at;
+	list_go(&TIMELINE(ui)->list, row_of_step(ui, at));
+}
+
+static void select_current_step(struct ui *ui)
+{
+	timeline_select(ui, step_history_here(ui));
+}
+
+static void select_step_at_cursor(struct ui *ui)
+{
+	struct timeline *t = TIMELINE(ui);
+
+	t->selected = t->rows.at[t->list.cur];
+}
+
+static void move_timeline_cursor(struct ui *ui, long by)
+{
+	list_move(&TIMELINE(ui)->list, by);
+	select_step_at_cursor(ui);
+}
+
+/* Selects a new step, unless the cursor is on an earlier step of the same line. */
+static void follow_new_step(struct ui *ui, enum ui_moved how)
+{
+	uint32_t at = TIMELINE(ui)->selected;
+
+	if (how <= UI_PLAYED && (!step_history_is_on_line(ui, at) ||
+	                         step_history_step(ui, at)->number >= state_position(ui->state)))
+		select_current_step(ui);
+}
+
+static void go_to_selected(struct ui *ui)
+{
+	uint32_t at = timeline_selected(ui);
+
+	actions_go(ui, at);
+	timeline_select(ui, at);
+}
+
+void timeline_branch(struct ui *ui)
+{
+	uint32_t at = timeline_selected(ui);
+
+	go_to_selected(ui);
+	size_t ahead = ui->history.line.len - step_history_step(ui, at)->number;
+	step_history_set_line(ui, at, false);
+	if (ahead)
+		ui_say(ui, "new steps begin a branch; the %zu later %s on this one", ahead,
+		       ahead == 1 ? "step stays" : "steps stay");
+	else
+		ui_say(ui, "this is the last step: new steps follow it");
+}
+
+void timeline_drop(struct ui *ui)
+{
+	uint32_t from = step_history_droppable(ui, timeline_selected(ui));
+
+	if (from == START)
+		return;
+	struct question *q = &ui->question;
+	q->delete_from = from;
+	sb_add(&q->summary, "Branch deleted");
+	sb_add_count(&q->cost, step_history_count_from(ui, from), "step", "steps");
+	sb_addf(&q->text, "Delete the branch with its %s? This can't be undone.%s", sb_text(&q->cost),
+	        ui->touch ? "" : " y/N");
+}
+
+/* ---- the steps in a single row ---- */
+
+/* Adds "start", or step `i` of the line. */
+static void add_step_of_line(struct strbuf *sb, const struct ui *ui, size_t i)
+{
+	sb_add_history_step(sb, ui, i ? ui->history.line.at[i - 1] : START);
+}
+
+#define SEPARATOR 3 /* cells between two steps */
+
+/*
+ * Returns the first step to show. Leaves out early steps if the current one wouldn't fit otherwise.
+ */
+static size_t first_visible_step(const struct ui *ui, int room)
+{
+	int dots = text_cells(glyph(ui->ascii, GLYPH_PENDING)) + SEPARATOR, left = room + SEPARATOR;
+	size_t first = state_position(ui->state) + 1;
+
+	for (int cells; first > 0; first--, left -= cells) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		add_step_of_line(&text, ui, first - 1);
+		cells = least(text_cells(sb_text(&text)), ui->w) + SEPARATOR;
+		if (cells > left - (first > 1 ? dots : 0))
+			break;
+	}
+	return first <= state_position(ui->state) ? first : state_position(ui->state);
+}
+
+void timeline_draw_steps(const struct ui *ui, struct grid *g, struct rect r)
+{
+	struct pen p = pen_at(g, r.x, r.y, r.w);
+
+	pen_skip(&p, 1);
+	if (ui->history.branches > 1) {
+		const struct step_history *st = &ui->history;
+		CLEANUP(sb_release) struct strbuf name = {0};
+
+		uint32_t last = st->line.len ? st->line.at[st->line.len - 1] : START;
+		sb_add_branch(&name, step_history_step(ui, last)->branch, 'A');
+		pen_putf(&p, INK_FOCUS, "branch %s: ", sb_text(&name));
+	}
+	size_t first = first_visible_step(ui, pen_room(&p));
+	if (first)
+		pen_putf(&p, INK_FAINT, "%s %s ", glyph(ui->ascii, GLYPH_PENDING),
+		         glyph(ui->ascii, GLYPH_THEN));
+	size_t here = state_position(ui->state);
+	for (size_t i = first; i <= state_length(ui->state) && pen_room(&p) > 0; i++) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (i == here + 1) { /* "] redo " for an undone step, "] next: " for one of a scenario */
+			uint32_t next = ui->history.line.at[state_position(ui->state)];
+			bool taken = step_history_step(ui, next)->taken;
+
+			pen_skip(&p, 3);
+			if (!ui_is_narrow(ui)) {
+				pen_put(&p, INK_KEY, ui_key(ui, "redo"));
+				pen_skip(&p, 1);
+			}
+			pen_put(&p, INK_FAINT, taken ? "redo " : "next: ");
+		} else if (i > first) {
+			pen_putf(&p, INK_FAINT, " %s ", glyph(ui->ascii, GLYPH_THEN));
+		}
+		int x = p.x;
+		add_step_of_line(&text, ui, i);
+		pen_put(&p, i > here ? INK_FAINT : i == here ? INK_STRONG : INK_PLAIN, sb_text(&text));
+		if (i < LINK_ROW - LINK_STEP)
+			grid_link(g, x, p.y, p.x - x, (uint16_t)(LINK_STEP + i));
+	}
+}
+
+/* ---- columns: services, hurt ones first ---- */
+
+enum { SERVICE_W = 19, REST_W = 10, NUMBER_W = 4 };
+
+static bool was_service_hurt(const struct ui *ui, uint32_t service)
+{
+	for (uint32_t i = 0; i < ui->history.all.len; i++) {
+		const struct step_result *came = &step_history_step(ui, i)->result;
+
+		if (came->conditions && !step_history_is_hidden(ui, i) &&
+		    does_damage(came->conditions[service].worst))
+			return true;
+	}
+	return false;
+}
+
+static int width_of_steps(int width)
+{
+	return width >= 100 ? 34 : 26;
+}
+
+/* On a narrow screen, one column has the worst of all services. */
+static int count_service_columns(const struct ui *ui, int width)
+{
+	const int fit = (width - 1 - width_of_steps(width) - REST_W) / (SERVICE_W + 2);
+
+	return least(ui_is_narrow(ui) ? 1 : least(fit, SHEET_COLUMNS - 2),
+	             (int)count_shown_services(ui->m));
+}
+
+static void update_timeline(struct ui *ui, struct rect r)
+{
+	struct timeline *t = TIMELINE(ui);
+	CLEANUP(free_pointer) uint32_t *shown = list_shown_services(ui->m);
+	const uint32_t nshown = count_shown_services(ui->m);
+	uint32_t at = 0;
+
+	update_timeline_rows(ui);
+	if (!t->services)
+		t->services = xcalloc(ui->m->nservices + 1ul, sizeof(*t->services));
+	for (int hurt = 1; hurt >= 0; hurt--)
+		ARRAY_EACH(s, shown, nshown)
+			if (was_service_hurt(ui, *s) == (bool)hurt)
+				t->services[at++] = *s;
+	t->ncolumns = count_service_columns(ui, r.w);
+	list_resize_items(&t->list, t->rows.len, ui_is_narrow(ui) ? 2 : 0, r.h + ui_is_narrow(ui));
+	if (ui->topic == ABOUT_STEP)
+		select_step_at_cursor(ui);
+	else
+		select_current_step(ui);
+}
+
+/* ---- the rows ---- */
+
+static void put_step_name(const struct ui *ui, struct pen *p, uint32_t at)
+{
+	const struct history_step *s = step_history_step(ui, at);
+	bool here = at == step_history_here(ui);
+	bool taken = step_history_is_on_line(ui, at) && s->number < state_position(ui->state);
+	CLEANUP(sb_release) struct strbuf text = {0}, number = {0}, remark = {0};
+
+	sb_add_step_number(&number, ui, at);
+	if (here) {
+		sb_add(&remark, "  here");
+	} else if (s->branch && step_history_step(ui, s->before)->branch != s->branch) {
+		/* the first step of a branch gets the step that it follows */
+		sb_add(&remark, "  after step ");
+		sb_add_step_number(&remark, ui, s->before);
+	}
+	pen_left(p, NUMBER_W, INK_FAINT, sb_text(&number));
+	sb_add_history_step(&text, ui, at);
+	int room = pen_room(p) - text_cells(sb_text(&remark));
+	if (room < 8 && !here) {
+		sb_clear(&remark);
+		room = pen_room(p);
+	}
+	CLEANUP(free_pointer) char *name = name_fit(sb_text(&text), room, ui->ascii);
+	pen_put(p, here ? INK_STRONG : taken || at == START ? INK_PLAIN : INK_FAINT, name);
+	pen_put(p, here ? INK_FOCUS : INK_FAINT, sb_text(&remark));
+}
+
+/* ---- narrow screens: a step, and below it the services that are down after it ---- */
+
+/* Draws "orders  READ-ONLY  in 1 of 60 shards" and the number of others, or "all running". */
+static void put_worst_result(const struct ui *ui, struct pen *p, uint32_t at)
+{
+	const struct step_result *came = &step_history_step(ui, at)->result;
+	const struct service_condition *all = came->conditions;
+	uint32_t worst = 0, hurt = 0;
+
+	for (uint32_t s = 0; s < ui->m->nservices; s++) {
+		if (is_part_of_service(&ui->m->services[s]))
+			continue;
+		hurt += is_problem(all[s].worst);
+		if (all[s].worst > all[worst].worst)
+			worst = s;
+	}
+	if (all[worst].worst == CONDITION_RUNNING) {
+		pen_put(p, INK_FAINT, "all running");
+		return;
+	}
+	names_put(p->g, p->x, p->y, LONG_NAME, INK_PLAIN, service_name(ui, worst));
+	pen_skip(p, least(text_cells(service_name(ui, worst)), LONG_NAME) + 1);
+	put_service_condition(ui, p, worst, &all[worst]);
+	if (hurt > 1)
+		pen_hint(p, " and %u more", hurt - 1);
+}
+
+/* ---- the table ---- */
+
+static void draw_step_cell(const struct ui *ui, size_t at, int column, struct pen *p)
+{
+	const struct timeline *t = TIMELINE(ui);
+	const struct service_condition *all = step_history_step(ui, (uint32_t)at)->result.conditions;
+
+	if (column > t->ncolumns)
+		return;
+	if (!column)
+		put_step_name(ui, p, (uint32_t)at);
+	else if (!all || step_history_is_hidden(ui, (uint32_t)at))
+		pen_put(p, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+	else if (ui_is_narrow(ui))
+		put_worst_result(ui, p, (uint32_t)at);
+	else
+		put_service_condition(ui, p, t->services[column - 1], &all[t->services[column - 1]]);
+}
+
+static void draw_timeline(const struct ui *ui, struct grid *g, struct rect r, bool focused)
+{
+	const struct timeline *t = TIMELINE(ui);
+	const uint32_t hidden = count_shown_services(ui->m) - (uint32_t)t->ncolumns;
+	struct sheet_column columns[SHEET_COLUMNS] = {
+		{"Step", .cells = width_of_steps(r.w), .shortens = true}};
+	struct sheet sheet = {
+		.columns = columns, .ncolumns = 1, .ids = t->rows.at, .cell = draw_step_cell};
+	CLEANUP(sb_release) struct strbuf rest = {0};
+
+	(void)focused;
+	ARRAY_EACH(service, t->services, (size_t)t->ncolumns)
+		columns[sheet.ncolumns++] = (struct sheet_column){service_name(ui, *service),
+		                                                  .cells = SERVICE_W, .shortens = true};
+	sb_addf(&rest, "%u more", hidden);
+	columns[sheet.ncolumns++] = (struct sheet_column){rest.text, .is_off = !hidden, .rank = 1};
+	sheet_draw_rows(ui, &sheet, &t->list, g, ui_is_narrow(ui) ? rect_with_title(r) : r,
+	                !ui_is_narrow(ui));
+}
+
+/* Needs a row for each step. The details of the selected step use the rest of the space. */
+static uint32_t count_timeline_rows(const struct ui *ui)
+{
+	size_t n = TIMELINE(ui)->rows.len;
+
+	/* on narrow screens, the first row is that of the title */
+	return (uint32_t)(ui_is_narrow(ui) && n ? 2 * n - 1 : n);
+}
+
+static bool compute_timeline(struct ui *ui, uint32_t *budget)
+{
+	return layout_has(&ui->layout, VIEW_TIMELINE) && step_history_work(ui, budget);
+}
+
+const struct view timeline_view = {
+	.size = sizeof(struct timeline),
+	.start = select_current_step,
+	.owns = {offsetof(struct timeline, rows), offsetof(struct timeline, services)},
+	.prepare = update_timeline,
+	.draw = draw_timeline,
+	.rows = count_timeline_rows,
+	.work = compute_timeline,
+	.move = move_timeline_cursor,
+	.enter = go_to_selected,
+	.focused = select_current_step,
+	.moved = follow_new_step,
+};

@@ -1,0 +1,451 @@
+/*
+ * ui_table - a table with a question above it, and a sentence about the selected row below it. On a
+ * narrow screen, each of its rows becomes an item: the name, and below it the other cells.
+ */
+#include <string.h>
+
+#include "base/ascii.h"
+#include "base/text.h"
+#include "model/shown_services.h"
+#include "ui/view/view_p.h"
+
+enum {
+	GAP = 2,            /* blank columns between two columns */
+	INDENT = 2,         /* of the text below a name */
+	MAX_SAMPLE = 100,   /* rows that determine the height of all items */
+	MIN_QUESTION_W = 40 /* minimum room for a question that is cut */
+};
+
+void sb_add_sheet_question(struct strbuf *sb, const struct ui *ui, const struct sheet *s)
+{
+	if (s->add_question)
+		s->add_question(ui, sb);
+	else
+		sb_add(sb, s->question);
+}
+
+/* ---- an item: its cells flow into several rows ---- */
+
+/* Without a grid, only counts rows. `x`: from the left of the text. */
+struct item_flow { struct grid *g; struct rect r; int x, row; };
+
+/* Badges have blanks that belong to them. */
+static bool is_gap(const struct cell *c)
+{
+	return c->cp == ' ' && c->ink != INK_STOPPED && c->ink != INK_SPLIT && c->ink != INK_LOST &&
+	       c->ink != INK_KILLED && c->ink != INK_DRAINED && c->ink != INK_CUT;
+}
+
+static void begin_row(struct item_flow *f)
+{
+	f->row++;
+	f->x = INDENT;
+}
+
+/* Copies a word. A word that is longer than a row continues in the next one. */
+static void flow_word(struct item_flow *f, const struct grid *scratch, int from, int to)
+{
+	if (f->x + to - from > f->r.w && f->x > INDENT)
+		begin_row(f);
+	for (int i = from; i < to; i++) {
+		bool wide = i + 1 < to && !grid_at(scratch, i + 1, 0)->cp;
+
+		if (f->x + 1 + wide > f->r.w)
+			begin_row(f);
+		if (f->g && f->row < f->r.h)
+			*grid_at(f->g, f->r.x + f->x, f->r.y + f->row) = *grid_at(scratch, i, 0);
+		f->x++;
+	}
+}
+
+static void flow_text(struct item_flow *f, const struct grid *scratch, int cells)
+{
+	int end;
+
+	for (int at = 0, word; at < cells; at = end) {
+		for (word = at; word < cells && is_gap(grid_at(scratch, word, 0));)
+			word++;
+		for (end = word; end < cells && !is_gap(grid_at(scratch, end, 0));)
+			end++;
+		if (end == word)
+			break;
+		if (f->x + end - at <= f->r.w)
+			f->x += word - at;
+		else if (f->x > INDENT)
+			begin_row(f);
+		flow_word(f, scratch, word, end);
+	}
+}
+
+/* Draws a cell on the scratch grid. Returns its width. */
+static int draw_scratch_cell(const struct ui *ui, const struct sheet *s, struct grid *scratch,
+                             size_t row, int column, int room)
+{
+	const struct sheet_column *c = &s->columns[column];
+
+	grid_reset(scratch, SHEET_WIDEST, 1);
+	struct pen p = pen_at(scratch, 0, 0, c->shortens ? room : SHEET_WIDEST);
+	if (c->before && ui_is_narrow(ui))
+		pen_putf(&p, INK_FAINT, "%s ", c->before);
+	int left = p.x;
+	s->cell(ui, s->ids ? s->ids[row] : row, column, &p);
+	return p.x > left ? p.x : 0;
+}
+
+/* Draws as many rows as `r` has, or nothing if `g` is NULL. Returns how many it needs. */
+static int sheet_put_item(const struct ui *ui, const struct sheet *s, size_t row, struct grid *g,
+                          struct rect r)
+{
+	struct item_flow f = {g, r, 0, 0};
+	CLEANUP(grid_release) struct grid scratch;
+	bool below = false;
+
+	grid_init(&scratch, ui->ascii);
+	for (int i = 0; i < s->ncolumns; i++) {
+		enum narrow_place place = i ? s->columns[i].narrow : NARROW_BESIDE;
+		int cells = place == NARROW_HIDDEN || s->columns[i].is_off
+			            ? 0 : draw_scratch_cell(ui, s, &scratch, row, i, r.w - INDENT);
+
+		if (!cells)
+			continue;
+		if (place == NARROW_BELOW && !below)
+			begin_row(&f);
+		else if (s->narrow_brief && i && f.x + 2 + cells > r.w)
+			break;
+		else if (f.x) {
+			if (place == NARROW_BELOW && f.g && f.row < f.r.h && f.x < f.r.w)
+				grid_put(f.g, f.r.x + f.x, f.r.y + f.row, 1, INK_FAINT, ",");
+			f.x += place == NARROW_BELOW ? 2 : 1;
+		}
+		below |= place == NARROW_BELOW;
+		flow_text(&f, &scratch, cells);
+	}
+	return f.row + 1;
+}
+
+/* ---- the columns of a table ---- */
+
+static const char *column_title(const struct ui *ui, const struct sheet_column *c)
+{
+	bool has_single_shards = count_shown_shards(ui->m) == count_shown_services(ui->m);
+
+	return has_single_shards && c->title_for_services ? c->title_for_services : c->title;
+}
+
+static int total_width(const struct sheet *s, const int widths[SHEET_COLUMNS])
+{
+	int sum = -GAP;
+
+	for (int i = 0; i < s->ncolumns; i++)
+		sum += widths[i] ? widths[i] + GAP : 0;
+	return sum;
+}
+
+/* Sets each column's width to that of its widest cell in these rows, or of its heading. */
+static void measure_columns(const struct ui *ui, const struct sheet *s, size_t from, size_t end,
+                            size_t step, int widths[SHEET_COLUMNS])
+{
+	CLEANUP(grid_release) struct grid scratch;
+
+	grid_init(&scratch, ui->ascii);
+	for (int i = 0; i < s->ncolumns; i++) {
+		widths[i] = s->columns[i].is_off ? 0 : s->columns[i].cells;
+		if (s->columns[i].is_off || widths[i])
+			continue;
+		widths[i] = text_cells(column_title(ui, &s->columns[i]));
+		for (size_t row = from; row < end; row += step)
+			widths[i] = larger(widths[i], draw_scratch_cell(ui, s, &scratch, row, i, SHEET_WIDEST));
+	}
+}
+
+/*
+ * Makes the columns fit. First they shrink to their `max_cells`, then those of the highest rank are
+ * hidden, and at last the rightmost ones are cut.
+ */
+static void fit_columns(const struct sheet *s, int room, int widths[SHEET_COLUMNS])
+{
+	int left = room, wanted[SHEET_COLUMNS];
+
+	memcpy(wanted, widths, sizeof(wanted));
+	for (int i = s->ncolumns; i-- > 0 && total_width(s, widths) > room;)
+		if (s->columns[i].max_cells)
+			widths[i] = least(widths[i], s->columns[i].max_cells);
+	while (total_width(s, widths) > room) {
+		int worst = 0;
+
+		for (int i = 0; i < s->ncolumns; i++)
+			if (widths[i] && s->columns[i].rank > s->columns[worst].rank)
+				worst = i;
+		if (!s->columns[worst].rank || !widths[worst])
+			break;
+		widths[worst] = 0;
+	}
+	for (int i = s->ncolumns; i-- > 0 && total_width(s, widths) < room;)
+		if (widths[i])
+			widths[i] = least(wanted[i], widths[i] + room - total_width(s, widths));
+	for (int i = 0; i < s->ncolumns; i++) {
+		widths[i] = least(widths[i], larger(0, left));
+		left -= widths[i] ? widths[i] + GAP : 0;
+	}
+}
+
+struct sheet_parts {
+	struct lines question;
+	bool table;         /* else its rows are items */
+	int item_rows;
+	struct rect text;   /* the whole sheet without the column of the marker */
+	struct rect rows;
+};
+
+/* The caller releases the question. On wide screens, it is in the title. */
+static struct sheet_parts lay_out_sheet(const struct ui *ui, const struct sheet *s, size_t n,
+                                        struct rect r)
+{
+	struct sheet_parts p = {.table = true, .item_rows = 1, .text = rect_after_marker(r)};
+	CLEANUP(sb_release) struct strbuf question = {0};
+	int widths[SHEET_COLUMNS], below = pane_height(r.h + 1) + 1;
+
+	if (ui_is_narrow(ui)) {
+		sb_add_sheet_question(&question, ui, s);
+		measure_columns(ui, s, 0, n, n / MAX_SAMPLE + 1, widths);
+		p.table = s->ncolumns <= 2 && total_width(s, widths) <= p.text.w;
+		p.item_rows = 1; /* of the tallest item, so that all have the same */
+		for (size_t row = 0; !p.table && row < n; row += n / MAX_SAMPLE + 1)
+			p.item_rows = larger(p.item_rows, sheet_put_item(ui, s, row, NULL, p.text));
+		p.item_rows = least(p.item_rows, larger(2, p.text.h / 2));
+	}
+	if (r.h >= 10 && question.len)
+		lines_wrap(&p.question, NO_PLACE, INK_PLAIN, 0, p.text.w, sb_text(&question));
+	int above = (int)p.question.all.len + p.table;
+	below = larger(below, r.h - above - (int)MIN(n, (size_t)UI_MAX_H) * p.item_rows - 1);
+	if (!(s->sentence || s->explain) || r.h <= 8)
+		below = 0;
+	p.rows = (struct rect){r.x, r.y + above, r.w, r.h - above - below};
+	return p;
+}
+
+/* ---- the title ---- */
+
+static int cells_of_settings(const struct ui *ui, const struct sheet *s)
+{
+	CLEANUP(grid_release) struct grid scratch;
+
+	grid_init(&scratch, ui->ascii);
+	grid_reset(&scratch, SHEET_WIDEST, 1);
+	struct pen p = pen_at(&scratch, 0, 0, SHEET_WIDEST);
+	s->settings(ui, &p);
+	return p.x;
+}
+
+/* If room is short, leaves out the settings first, then the question. */
+static void put_sheet_title(const struct ui *ui, const struct sheet *s, struct pen *p)
+{
+	CLEANUP(sb_release) struct strbuf question = {0};
+	int cells = s->settings ? cells_of_settings(ui, s) : 0;
+
+	pen_skip(p, 1);
+	pen_putf(p, INK_CHOSEN, " %s ", s->name);
+	sb_add_sheet_question(&question, ui, s);
+	if (ui_is_narrow(ui)) /* the question is below */
+		p->end = least(p->end, ui->w - 1);
+	else if (text_cells(sb_text(&question)) + cells + 4 <= pen_room(p) ||
+	         (!cells && pen_room(p) > MIN_QUESTION_W))
+		pen_putf(p, INK_STRONG, "  %s", sb_text(&question));
+	if (cells && cells + 2 <= pen_room(p)) {
+		p->x = p->end - cells;
+		s->settings(ui, p);
+	}
+}
+
+/* ---- drawing ---- */
+
+static void put_table_row(const struct ui *ui, const struct sheet *s, struct grid *g, struct rect r,
+                          size_t row, const int widths[SHEET_COLUMNS], bool selected)
+{
+	int x = r.x;
+
+	for (int i = 0; i < s->ncolumns; i++) {
+		struct pen p = pen_at(g, x, r.y, widths[i]);
+
+		if (!widths[i])
+			continue;
+		s->cell(ui, s->ids ? s->ids[row] : row, i, &p);
+		for (int name = x; selected && x == r.x && name < x + widths[i]; name++)
+			if (grid_at(g, name, r.y)->ink == INK_STRONG)
+				grid_at(g, name, r.y)->ink = INK_CHOSEN;
+		x += widths[i] + GAP;
+	}
+}
+
+static void put_headings(const struct ui *ui, const struct sheet *s, struct pen p,
+                         const int widths[SHEET_COLUMNS])
+{
+	for (int i = 0; i < s->ncolumns; i++) {
+		const struct sheet_column *c = &s->columns[i];
+		const enum text_style style = c->is_forecast ? INK_FOCUS : INK_FAINT;
+		const int x = p.x;
+
+		if (!widths[i])
+			continue;
+		(c->right ? pen_right : pen_left)(&p, widths[i], style, column_title(ui, c));
+		grid_link(p.g, x, p.y, widths[i], c->link);
+		pen_skip(&p, GAP);
+	}
+}
+
+void sheet_draw_rows(const struct ui *ui, const struct sheet *s, const struct list *l,
+                     struct grid *g, struct rect r, bool is_table)
+{
+	const struct rect text = rect_after_marker(r);
+	const bool is_short = l->n <= MAX_SAMPLE; /* then its columns stay while it scrolls */
+	int widths[SHEET_COLUMNS] = {0};
+
+	if (l->n && is_table) {
+		measure_columns(ui, s, is_short ? 0 : l->top, is_short ? l->n : list_end(l), 1, widths);
+		fit_columns(s, text.w, widths);
+		put_headings(ui, s, pen_at(g, text.x, r.y - 1, text.w), widths);
+	}
+	for (size_t i = l->top; i < list_end(l); i++) {
+		const struct rect at = {text.x, list_row_y(l, r, i), text.w, list_item_rows(l)};
+
+		if (is_table)
+			put_table_row(ui, s, g, at, i, widths, i == l->cur);
+		else
+			sheet_put_item(ui, s, i, g, at);
+		if (l->cur < l->n)
+			list_mark(l, g, r, i, true);
+	}
+	list_put_rest(l, g, (struct rect){r.x - !ui_is_narrow(ui), r.y, r.w, r.h});
+}
+
+/* ---- views that consist of a sheet ---- */
+
+const struct sheet *open_sheet(const struct ui *ui)
+{
+	const struct view *v = ui->open == VIEW_NONE ? NULL : ui->views[ui->open];
+
+	return !v ? NULL : v->choose_sheet ? v->choose_sheet(ui) : v->sheet;
+}
+
+static struct list *open_list(const struct ui *ui)
+{
+	return ui->own[ui->open]; /* every state begins with its list */
+}
+
+static void rewind_pane_for_new_subject(struct ui *ui)
+{
+	const uint64_t parts[] = {ui->open, open_list(ui)->cur, state_version(ui->state),
+	                          ui_front(ui)->subject ? ui_front(ui)->subject(ui) : 0};
+	const uint64_t subject = hash_bytes(parts, sizeof(parts));
+
+	if (subject != ui->sheet_pane.subject)
+		ui->sheet_pane.page = 0;
+	ui->sheet_pane.subject = subject;
+}
+
+void sheet_view_update(struct ui *ui, struct rect r)
+{
+	if (ui_front(ui)->arrange)
+		ui_front(ui)->arrange(ui);
+	size_t n = open_sheet(ui)->rows(ui);
+	struct sheet_parts parts = lay_out_sheet(ui, open_sheet(ui), n, r);
+
+	if (n)
+		list_resize_items(open_list(ui), n, ui_is_narrow(ui) ? parts.item_rows : 0, parts.rows.h);
+	else
+		open_list(ui)->n = 0; /* the cursor waits for the rows of the next state */
+	open_list(ui)->stored_cur = open_list(ui)->cur;
+	rewind_pane_for_new_subject(ui);
+	lines_release(&parts.question);
+}
+
+void sheet_view_title(const struct ui *ui, struct pen *p)
+{
+	put_sheet_title(ui, open_sheet(ui), p);
+}
+
+void write_sheet_pane(struct pane *p, const struct ui *ui)
+{
+	const struct sheet *s = open_sheet(ui);
+	const struct list *l = open_list(ui);
+	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	if (s->explain)
+		s->explain(ui, l->cur, &a);
+	else if (!l->n && s->add_empty_text)
+		s->add_empty_text(ui, &text);
+	else if (!l->n)
+		sb_add(&text, s->empty_text);
+	else if (s->sentence)
+		s->sentence(ui, l->cur, &text);
+	if (text.len)
+		a.headline = sb_text(&text);
+	if (a.headline)
+		pane_fact(p, INK_PLAIN, "%s", a.headline);
+	pane_add_answer(p, &a);
+}
+
+/* The first cell of the selected row is its title. */
+static void add_pane_title(struct pane *p, const struct ui *ui)
+{
+	CLEANUP(grid_release) struct grid scratch;
+
+	grid_init(&scratch, ui->ascii);
+	draw_scratch_cell(ui, open_sheet(ui), &scratch, open_list(ui)->cur, 0, p->width);
+	sb_add_row(&p->title, &scratch, 0);
+}
+
+void sheet_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused)
+{
+	const struct sheet *s = open_sheet(ui);
+	const struct list *l = open_list(ui);
+	struct sheet_parts parts = lay_out_sheet(ui, s, l->n, r);
+	struct rect text = parts.text;
+	CLEANUP(pane_release) struct pane about = {.width = text.w, .page = ui->sheet_pane.page};
+	CLEANUP(sb_release) struct strbuf how = {0};
+
+	(void)focused;
+	lines_put(&parts.question, 0, g, text);
+	lines_release(&parts.question);
+	sheet_draw_rows(ui, s, l, g, parts.rows, parts.table);
+	write_sheet_pane(&about, ui);
+	text.y = parts.rows.y + (l->n ? parts.rows.h : 0);
+	text.h = r.y + r.h - text.y;
+	if (!l->n) {
+		lines_put(&about.lines, 0, g, text);
+		return;
+	}
+	if (!about.lines.all.len)
+		return;
+	add_pane_title(&about, ui);
+	sb_addf(&how, "press %s", ui_key(ui, "more"));
+	pane_draw(&about, g, text, ui->touch ? NULL : sb_text(&how), link_to_command(ui, "more"));
+}
+
+bool is_hidden_by_quiz(struct ui *ui, const char *what)
+{
+	if (ui->forecasts_hidden)
+		ui_say(ui, ui_is_narrow(ui) ? "Quiz mode hides %s." : "Quiz mode hides %s: %s %s to end it",
+		       what, ui_press_word(ui, "press"), ui_key(ui, "predict"));
+	return ui->forecasts_hidden;
+}
+
+static bool sheet_row_has(const struct ui *ui, uint64_t row, const char *word)
+{
+	const struct sheet *s = open_sheet(ui);
+	CLEANUP(sb_release) struct strbuf text = {0};
+	CLEANUP(grid_release) struct grid scratch;
+
+	grid_init(&scratch, ui->ascii);
+	grid_reset(&scratch, SHEET_WIDEST, s->ncolumns);
+	for (int i = 0; i < s->ncolumns; i++) {
+		struct pen p = pen_at(&scratch, 0, i, SHEET_WIDEST);
+
+		s->cell(ui, (size_t)row, i, &p);
+	}
+	grid_print(&text, &scratch, GRID_TEXT);
+	return ascii_casestr(sb_text(&text), word) != NULL;
+}
+
+const struct view_names sheet_row_names = {.of = "row", .has = sheet_row_has};

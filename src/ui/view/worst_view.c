@@ -1,0 +1,498 @@
+/* worst_view - the overlay with the worst failures, alone or two at once, as in `worst`. */
+#include "ui/view/overlay_p.h"
+
+#include <string.h>
+
+#include "analysis/survive/survive.h"
+#include "output/words/forecast_words.h"
+#include "output/words/name_words.h"
+#include "output/words/state_words.h"
+#include "output/words/unit_words.h"
+#include "ui/view/health_cells_p.h"
+
+enum { PAIR = 2, MOST_PAIRS = 100, MOST_SINGLES = 200, MOST_NAMED = 8 };
+
+struct ranking {
+	struct list list;
+	/* the cursor stays on these while the rows change; NO_PLACE: it stays in the first row */
+	place_id chosen[PAIR];
+	unsigned effects; /* that count: enum target, or ALL_EFFECTS */
+	unsigned level;   /* LEVEL_ALL, LEVEL_SHARED, or a level */
+	bool shows_pairs;
+};
+
+#define RANKING(of) VIEW_STATE(of, struct ranking, VIEW_RANKING)
+
+typedef VEC(struct ranked) ranked_list;
+
+static bool is_chosen(const struct ui *ui, const struct ranked *one)
+{
+	return !memcmp(one->places, RANKING(ui)->chosen, sizeof(one->places));
+}
+
+/* ---- single failures, in the child process ---- */
+
+/* Moves a failure up to its rank among those before it. Equal ones keep their order. */
+static void rank_failure(ranked_list *all, size_t at)
+{
+	struct ranked moved = all->at[at];
+
+	for (; at > 0 && is_worse_failure(&moved.total, &all->at[at - 1].total); at--)
+		all->at[at] = all->at[at - 1];
+	all->at[at] = moved;
+}
+
+/* Returns whether the place contains the new one, whose failure does the same damage. */
+static bool is_implied_by(const struct ui *ui, const struct ranked *one, const struct ranked *new)
+{
+	if (*one->places >= ui->m->ndomains || !domain_contains(ui->m, *one->places, *new->places))
+		return false;
+	if (one->total.pause != new->total.pause)
+		return false;
+	return compare_forecasts(&one->total, &new->total, BY_PROBLEMS) == 0;
+}
+
+static bool is_candidate(const struct ui *ui, place_id p)
+{
+	bool has_level = RANKING(ui)->level == LEVEL_ALL ? !contains_everything(ui->m, p)
+	                                                 : RANKING(ui)->level == place_level(ui->m, p);
+
+	return has_level && domain_status_of(ui, p).mark != MARK_KILLED;
+}
+
+/* Returns the number of failures that do no damage. */
+static uint32_t rank_singles(const struct ui *ui, ranked_list *ret)
+{
+	uint32_t harmless = 0;
+
+	for (place_id p = ROOT + 1; p < ui->m->ndomains + ui->m->nshared; p++) {
+		struct quick_forecast f = {.is_complete = false};
+
+		if (!is_candidate(ui, p))
+			continue;
+		while (!f.is_complete)
+			forecast_place(ui->state, p, MARK_KILLED, ui->m->nshards + 1, &f);
+		const struct ranked new = {{p, NO_PLACE},
+		                           .total = effects_on(&f.total, RANKING(ui)->effects)};
+
+		if (!new.total.count[DAMAGE_ANY]) {
+			harmless++;
+			continue;
+		}
+		VEC_KEEP(one, ret, !is_implied_by(ui, one, &new));
+		vec_push(ret, new);
+		rank_failure(ret, ret->len - 1);
+		ret->len = MIN(ret->len, (size_t)MOST_SINGLES);
+	}
+	return harmless;
+}
+
+/* ---- pairs that break shards which neither breaks alone: minimal cut sets of size two ---- */
+
+/* Adds the pairs of a shard. A shard counts once for each pair. */
+static void count_cut_sets(ranked_list *all, struct table *index, const struct cut_sets *cuts,
+                           uint32_t shard)
+{
+	for (size_t i = 0; i < cuts->nsets; i++) {
+		const place_id *d = cuts->sets[i].domains;
+
+		if (cuts->sets[i].size != PAIR)
+			continue;
+		uint32_t at = table_find_or_add(index, hash_pair(d[0], d[1]), (uint32_t)all->len);
+		if (at == all->len)
+			vec_push(all, (struct ranked){.places = {d[0], d[1]}, .last_shard = NO_SHARD});
+		all->at[at].only_together += all->at[at].last_shard != shard;
+		all->at[at].last_shard = shard;
+	}
+}
+
+static int compare_pairs(const void *x, const void *y)
+{
+	const struct ranked *a = x, *b = y;
+
+	return order_by(ORDER(b->only_together, a->only_together),
+	                order_by(ORDER(a->places[0], b->places[0]), ORDER(a->places[1], b->places[1])));
+}
+
+/* Returns whether the search was exhaustive. */
+static bool find_pairs(const struct ui *ui, ranked_list *ret)
+{
+	const struct ranking *r = RANKING(ui);
+	struct analysis *a = analysis_after(ui->state);
+	CLEANUP(vec_release) VEC(struct cut_finder *) finders = {0};
+	CLEANUP(table_release) struct table index = {0};
+	struct level_set levels = {.has = {false}};
+	bool is_exhaustive = true;
+
+	levels.has[r->level == LEVEL_SHARED ? 0 : r->level] = true;
+	for (enum target t = 0; t < TARGETS; t++)
+		if (r->effects == ALL_EFFECTS || r->effects == t)
+			vec_push(&finders, cut_finder_new(a, t, &levels, PAIR));
+	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
+		if (is_part_of_service(&ui->m->services[model_service_of(ui->m, shard)]))
+			continue;
+		VEC_EACH(finder, &finders) {
+			struct cut_sets cuts;
+
+			cut_finder_shard(*finder, shard, &cuts);
+			is_exhaustive &= cuts.broken_at_start || cuts.complete == PAIR;
+			count_cut_sets(ret, &index, &cuts, shard);
+		}
+	}
+	VEC_EACH(finder, &finders)
+		cut_finder_free(*finder);
+	analysis_free(a);
+	return is_exhaustive;
+}
+
+static void rank_pairs(const struct ui *ui, ranked_list *pairs)
+{
+	vec_sort(pairs, compare_pairs);
+	pairs->len = MIN(pairs->len, (size_t)MOST_PAIRS);
+	for (size_t i = 0; i < pairs->len; i++) {
+		struct step_delta delta;
+
+		state_step_on(ui->state, VERB_KILL, pairs->at[i].places, PAIR);
+		state_last_delta(ui->state, &delta);
+		state_undo(ui->state);
+		pairs->at[i].total = effects_on(&delta.harm, RANKING(ui)->effects);
+		rank_failure(pairs, i);
+	}
+}
+
+/* ---- the rows ---- */
+
+enum { COL_FAILURE, COL_DAMAGE, COLUMNS };
+
+static void begin_row(struct answer_form *a, const place_id places[PAIR])
+{
+	const char *first = TEXT(&a->arena, sb_add_place_and_kind, a->model, places[0]);
+
+	answer_row(a);
+	if (places[1] != NO_PLACE)
+		answer_cell(a, TONE_STRONG, "{place %u} and {place %u}", places[0], places[1]);
+	else if (places[0] < a->model->ndomains)
+		answer_cell(a, TONE_STRONG, "%s ({kind %u})", first, place_level(a->model, places[0]));
+	else
+		answer_cell(a, TONE_STRONG, "%s", first);
+}
+
+/* What the user has just killed keeps a row, so that the same key heals it. */
+static void write_unranked_choice(FILE *out, const struct ui *ui)
+{
+	const struct ranked chosen = {.places = {RANKING(ui)->chosen[0], RANKING(ui)->chosen[1]}};
+	const struct domain_status status = domain_status_of(ui, chosen.places[0]);
+	struct answer_form a = {.model = ui->m};
+
+	begin_row(&a, chosen.places);
+	if (status.origin != ORIGIN_NONE)
+		answer_cell(&a, TONE_BAD, "%s", domain_status_look(&status)->word);
+	else
+		answer_cell(&a, TONE_FAINT, "not among the worst");
+	overlay_write_row(out, &a, &chosen, sizeof(chosen));
+}
+
+static void write_failures(FILE *out, const struct ui *ui, const ranked_list *all)
+{
+	struct answer_form a = {.model = ui->m};
+	bool lacks_chosen = RANKING(ui)->chosen[0] != NO_PLACE;
+
+	VEC_EACH(one, all) {
+		begin_row(&a, one->places);
+		if (one->only_together)
+			answer_headline(&a, NULL, TONE_PLAIN, "%u %s %s hurt only if both fail.",
+			                one->only_together, shard_word(ui->m, one->only_together != 1),
+			                one->only_together == 1 ? "is" : "are");
+		overlay_write_row(out, &a, one, sizeof(*one));
+		lacks_chosen &= !is_chosen(ui, one);
+	}
+	if (lacks_chosen)
+		write_unranked_choice(out, ui);
+}
+
+static void write_singles(FILE *out, const struct ui *ui, struct answer_form *summary)
+{
+	CLEANUP(vec_release) ranked_list all = {0};
+	const uint32_t harmless = rank_singles(ui, &all);
+	struct answer_form a = {.model = ui->m};
+
+	write_failures(out, ui, &all);
+	answer_headline(summary, NULL, TONE_PLAIN, "Nothing is up that could fail.");
+	if (!harmless)
+		return;
+	answer_row(&a);
+	answer_cell(&a, TONE_FAINT, all.len ? "{count %u|other|others}" : "{count %u|domain|domains}",
+	            harmless);
+	answer_cell(&a, TONE_FAINT, NO_OUTAGE);
+	overlay_write_row(out, &a, NULL, 0);
+}
+
+static void write_pairs(FILE *out, const struct ui *ui, struct answer_form *summary)
+{
+	const unsigned level = RANKING(ui)->level;
+	CLEANUP(vec_release) ranked_list all = {0};
+
+	if ((level == LEVEL_SHARED ? ui->m->nshared : ui->m->level_count[level]) < PAIR)
+		answer_headline(summary, NULL, TONE_PLAIN, "There are no two domains of this level.");
+	else if (find_pairs(ui, &all))
+		answer_headline(summary, NULL, TONE_PLAIN,
+		                "No two of them break anything that neither breaks alone.");
+	else
+		answer_line(summary, LABEL_NOT_CHECKED, "some pairs, because there are too many");
+	rank_pairs(ui, &all);
+	write_failures(out, ui, &all);
+}
+
+static int write_ranking(void *context, FILE *out)
+{
+	const struct ui *ui = context;
+	struct answer_form summary = {.model = ui->m};
+
+	if (RANKING(ui)->shows_pairs)
+		write_pairs(out, ui, &summary);
+	else
+		write_singles(out, ui, &summary);
+	overlay_write_summary(out, &summary);
+	return 0;
+}
+
+static uint64_t subject_of_ranking(const struct ui *ui)
+{
+	return hash_pair(RANKING(ui)->level, 2 * RANKING(ui)->effects + RANKING(ui)->shows_pairs);
+}
+
+/* ---- the table and its pane ---- */
+
+/* Returns NULL if the row has no failure. */
+static const struct ranked *ranked_in_row(const struct ui *ui, size_t row)
+{
+	const struct overlay_record record = overlay_record(ui, row);
+
+	return record.size ? record.at : NULL;
+}
+
+/* The damage is worded for the room that it has. */
+static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struct pen *p)
+{
+	const struct ranked *one = ranked_in_row(ui, row);
+	CLEANUP(sb_release) struct strbuf damage = {0};
+
+	if (column != COL_DAMAGE || !one || !one->total.count[DAMAGE_ANY]) {
+		overlay_draw_cell(ui, row, column, p);
+		return;
+	}
+	sb_add_hurt_shards(&damage, ui->m, &one->total, pen_room(p));
+	pen_put(p, style_of_forecast(condition_of_total(&one->total)), sb_text(&damage));
+}
+
+static enum condition condition_for_target(const struct service_change *f, unsigned target)
+{
+	if (f->trend == TREND_SAME)
+		return CONDITION_RUNNING;
+	const struct service_condition then = news_of_change(f);
+
+	if (target == ALL_EFFECTS)
+		return then.worst;
+	return target == TARGET_DATA ? then.data : then.requests;
+}
+
+/* Adds a row for each condition that the selected failure leads to, the worst first. */
+static void add_harmed_services(struct answer_form *a, const struct ui *ui)
+{
+	const struct service_change *changes = known_changes(ui, IF_STEP_IS_TAKEN);
+
+	for (enum condition c = CONDITIONS - 1; changes && is_problem(c); c--) {
+		CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+		for (uint32_t s = 0; s < ui->m->nservices; s++)
+			if (condition_for_target(&changes[s], RANKING(ui)->effects) == c)
+				vec_push(&services, s);
+		if (!services.len)
+			continue;
+		answer_row(a);
+		answer_cell(a, condition_terms[c].tone, "%s", TEXT(&a->arena, sb_add_brief_condition, c, MOOD_WOULD));
+		answer_cell(a, TONE_PLAIN, "%s",
+		            answer_list(a, services.at, services.len, MOST_NAMED, sb_add_name_of_service));
+	}
+}
+
+/* Returns the first requirement that a single failure violates, or NULL. */
+static const struct missed *requirement_violated_by(const struct ui *ui, const struct ranked *one)
+{
+	const struct requirements *rs = &ui->requirements;
+
+	for (size_t i = 0; one->places[1] == NO_PLACE && all_is_up(ui) && i < rs->all.len; i++)
+		if (rs->all.at[i].nplaces == 1 && rs->all.at[i].places[0] == one->places[0])
+			return &rs->all.at[i];
+	return NULL;
+}
+
+static void explain_failure(const struct ui *ui, size_t row, struct answer_form *ret)
+{
+	const struct ranked *one = ranked_in_row(ui, row);
+	const struct missed *missed = one ? requirement_violated_by(ui, one) : NULL;
+
+	overlay_explain(ui, row, ret);
+	if (one && selects_failure(ui))
+		add_harmed_services(ret, ui);
+	if (missed)
+		answer_line(ret, LABEL_MISSED, "%s", TEXT(&ret->arena, sb_add_missed_by_service, ui, missed));
+}
+
+static void add_ranking_question(const struct ui *ui, struct strbuf *sb)
+{
+	if (RANKING(ui)->shows_pairs)
+		sb_add(sb, "Which two do the most damage together?");
+	else
+		sb_addf(sb, "Which %s failure does the most damage?", anything_is_down(ui) ? "next" : "single");
+}
+
+static void draw_ranking_settings(const struct ui *ui, struct pen *p)
+{
+	put_effects_setting(p, RANKING(ui)->effects);
+	if (!ui_is_narrow(ui) || RANKING(ui)->level != LEVEL_ALL)
+		put_level_setting(ui, p, RANKING(ui)->level);
+}
+
+static const struct sheet_column ranking_columns[COLUMNS] = {
+	[COL_FAILURE] = {"What fails", .max_cells = 44},
+	[COL_DAMAGE] = {"What happens", .shortens = true},
+};
+
+static const struct sheet ranking_sheet = {
+	.name = "Worst failures",
+	.columns = ranking_columns,
+	.ncolumns = COLUMNS,
+	.add_question = add_ranking_question,
+	.settings = draw_ranking_settings,
+	.rows = overlay_count_rows,
+	.cell = draw_ranking_cell,
+	.explain = explain_failure,
+};
+
+/* ---- the cursor ---- */
+
+static void choose_selected_row(struct ui *ui)
+{
+	struct ranking *r = RANKING(ui);
+	const struct ranked *one = ranked_in_row(ui, r->list.cur);
+
+	if (one)
+		memcpy(r->chosen, one->places, sizeof(r->chosen));
+}
+
+static void follow_chosen_row(struct ui *ui)
+{
+	struct list *rows = &RANKING(ui)->list;
+
+	if (list_was_moved(rows))
+		choose_selected_row(ui);
+	for (size_t i = 0; ranked_in_row(ui, i); i++)
+		if (is_chosen(ui, ranked_in_row(ui, i)))
+			list_follow(rows, overlay_count_rows(ui), i);
+}
+
+static size_t get_ranking_places(const struct ui *ui, place_id ret[PAIR])
+{
+	const struct ranking *r = RANKING(ui);
+	const struct ranked *one = ranked_in_row(ui, r->list.cur);
+
+	memcpy(ret, one && r->chosen[0] == NO_PLACE ? one->places : r->chosen, sizeof(r->chosen));
+	return (size_t)(ret[0] != NO_PLACE) + (ret[1] != NO_PLACE);
+}
+
+static void hold_ranking_cursor(struct ui *ui)
+{
+	if (RANKING(ui)->chosen[0] == NO_PLACE)
+		choose_selected_row(ui);
+}
+
+/* ---- keys ---- */
+
+static void go_to_top(struct ranking *r)
+{
+	r->list = (struct list){0};
+	r->chosen[0] = r->chosen[1] = NO_PLACE;
+}
+
+static bool open_ranking(struct ui *ui)
+{
+	if (RANKING(ui)->chosen[0] != NO_PLACE) /* the rows may have one for it */
+		background_query_end(&ui->queries[VIEW_RANKING]);
+	go_to_top(RANKING(ui));
+	return !is_hidden_by_quiz(ui, "the worst failures");
+}
+
+/* Pairs need a single level, so LEVEL_ALL is skipped for them. */
+static void change_ranking_level(struct ui *ui, int by)
+{
+	struct ranking *r = RANKING(ui);
+
+	r->level = next_level(ui, r->level, by, !r->shows_pairs);
+	go_to_top(r);
+}
+
+void ranking_switch_size(struct ui *ui)
+{
+	struct ranking *r = RANKING(ui);
+
+	r->shows_pairs = !r->shows_pairs;
+	if (r->shows_pairs && r->level == LEVEL_ALL)
+		r->level = ui_widest_level(ui);
+	go_to_top(r);
+}
+
+static void rank_by_next_effects(struct ui *ui)
+{
+	RANKING(ui)->effects = (RANKING(ui)->effects + 1) % (TARGETS + 1);
+}
+
+static void add_ranking_key_word(const struct ui *ui, const char *command, struct strbuf *sb)
+{
+	if (!strcmp(command, "rank-by"))
+		sb_add(sb, effects_next(RANKING(ui)->effects));
+	else if (!strcmp(command, "pairs"))
+		sb_add(sb, RANKING(ui)->shows_pairs ? "one at a time" : "two at once");
+	else if (!strcmp(command, "suggest"))
+		sb_add(sb, "see a fix");
+}
+
+/*
+ * Selects the place in the domains panel. Marks both places of a pair, so that the next action
+ * applies to both.
+ */
+static void go_to_ranked(struct ui *ui)
+{
+	place_id at[2];
+	size_t n = get_ranking_places(ui, at);
+
+	if (n > 1)
+		vec_clear(&ui->marked);
+	for (size_t i = 0; n > 1 && i < n; i++)
+		vec_push(&ui->marked, at[i]);
+	if (n)
+		ui_go(ui, at[0]);
+}
+
+static void init_ranking(struct ui *ui)
+{
+	RANKING(ui)->effects = ALL_EFFECTS;
+}
+
+const struct view ranking_view = {
+	.size = sizeof(struct ranking),
+	.start = init_ranking,
+	.sheet = &ranking_sheet,
+	OVERLAY_VIEW,
+	.arrange = follow_chosen_row,
+	.query = write_ranking,
+	.subject = subject_of_ranking,
+	.places = get_ranking_places,
+	.open = open_ranking,
+	.aside = change_ranking_level,
+	.enter = go_to_ranked,
+	.back = open_query_stop,
+	.hold = hold_ranking_cursor,
+	.aim = rank_by_next_effects,
+	.word = add_ranking_key_word,
+};

@@ -1,0 +1,331 @@
+/* neutral_names - copies a model with neutral names, so that others can see it */
+#include "web/share/neutral_names.h"
+
+#include <string.h>
+
+#include "base/ascii.h"
+#include "base/table.h"
+#include "model/assumed_setting.h"
+#include "model/names.h"
+#include "model/packed_model.h"
+#include "model/procedures.h"
+#include "model/scenario.h"
+#include "model/topology.h"
+#include "model/unknowns.h"
+#include "systems/catalog.h"
+
+struct renaming {
+	const struct model *from;
+	struct model *to;            /* a copy */
+	struct table known; /* whether texts are built in, by hash: see is_builtin_text */
+	uint32_t ncols;
+};
+
+/* ---- texts of built-in systems ---- */
+
+static bool is_in_builtin_system(const char *text)
+{
+	size_t len = strlen(text);
+
+	for (const struct embedded *e = builtin_systems; e->name; e++)
+		for (const char *at = e->text; (at = strstr(at, text)); at++)
+			if ((at == e->text || !(is_letter(at[-1]) || is_digit(at[-1]))) &&
+			    !(is_letter(at[len]) || is_digit(at[len])))
+				return true;
+	return false;
+}
+
+/*
+ * Returns whether the text is from a built-in system. The file can set other parameters and words
+ * for its own systems, even for one with the name of a built-in system.
+ */
+static bool is_builtin_text(struct renaming *r, const char *text)
+{
+	uint64_t key = hash_bytes(text, strlen(text));
+
+	if (table_first(&r->known, key) == TABLE_END)
+		table_add(&r->known, key, *text && is_in_builtin_system(text));
+	return table_value(&r->known, table_first(&r->known, key));
+}
+
+/* The same for each line, because the system's file indents them. */
+static bool are_builtin_lines(struct renaming *r, const char *text)
+{
+	while (*text) {
+		CLEANUP(sb_release) struct strbuf line = {0};
+
+		sb_addn(&line, text, strcspn(text, "\n"));
+		if (!is_builtin_text(r, sb_text(&line)))
+			return false;
+		text += line.len + (text[line.len] == '\n');
+	}
+	return true;
+}
+
+/* The same for parameters in quotes: "'write_quorum' or 'ensemble'". */
+static bool are_builtin_parameters(struct renaming *r, const char *text)
+{
+	bool all = true;
+
+	while (all && (text = strchr(text, '\''))) {
+		size_t len = strcspn(++text, "'");
+		CLEANUP(free_pointer) char *name = xstrndup(text, len);
+
+		all = is_builtin_text(r, name);
+		text += len + (text[len] == '\'');
+	}
+	return all;
+}
+
+/* ---- names and positions ---- */
+
+static str_id numbered(struct model *m, const char *word, uint32_t number)
+{
+	CLEANUP(sb_release) struct strbuf name = {0};
+
+	sb_addf(&name, "%s-%u", word, number);
+	return str_intern(m->strings, sb_text(&name), name.len);
+}
+
+/* Keeps only the line. Columns and widths tell how long names are. */
+static void shorten_position(struct src_pos *pos, uint32_t col)
+{
+	pos->col = col;
+	pos->width = 0;
+}
+
+/* ---- services ---- */
+
+static void leave_out_own(struct renaming *r, const char **text)
+{
+	if (*text && !is_builtin_text(r, *text))
+		*text = NULL;
+}
+
+static void rename_semantics(struct renaming *r, struct semantics *s)
+{
+	if (!builtin_system(s->system))
+		s->system = "custom";
+	leave_out_own(r, &s->handover_command);
+	leave_out_own(r, &s->start_command);
+	leave_out_own(r, &s->move_command);
+	leave_out_own(r, &s->return_command);
+}
+
+static void leave_out_own_procedures(struct renaming *r, struct service *sv)
+{
+	struct procedures kept = *procedures_of(sv);
+
+	ARRAY_EACH(text, kept.of, PROCEDURES)
+		if (*text && !are_builtin_lines(r, *text))
+			*text = NULL;
+	sv->procedures = arena_copy(&r->to->arena, &kept, sizeof(kept));
+}
+
+static void leave_out_own_word(struct renaming *r, struct shard_name *name)
+{
+	if (name->one && is_builtin_text(r, name->one))
+		name->many = arena_printf(&r->to->arena, "%ss", name->one);
+	else
+		*name = (struct shard_name){0};
+}
+
+/* Returns whether a text of the file sets the setting of a doubt, so that nothing is left of it. */
+static bool has_own_setting(struct renaming *r, const struct doubt *p)
+{
+	const struct assumed_setting *a = p->setting;
+	const struct semantics *sem = p->otherwise ? &p->otherwise->sem : NULL;
+
+	if (!a || !sem || a->pos.line || !builtin_system(sem->system))
+		return a;
+	const char *const texts[] = {*a->expect, a->run, a->effect, sem->handover_command,
+	                             sem->start_command, sem->move_command, sem->return_command,
+	                             p->otherwise->repair.full};
+	for (size_t i = 0; i < COUNT_OF(texts); i++)
+		if (texts[i] && !is_builtin_text(r, texts[i]))
+			return true;
+	return false;
+}
+
+/* Removes the texts of a doubt that have names of the file. Returns whether any is left. */
+static bool rename_doubt(struct renaming *r, struct doubt *d, uint32_t number)
+{
+	if (has_own_setting(r, d))
+		return false;
+	if (d->otherwise && !d->setting && !builtin_system(d->otherwise->sem.system))
+		return false;
+	d->id = arena_printf(&r->to->arena, "doubt-%u", number);
+	d->text = d->text ? "something about the cluster is unknown" : NULL;
+	d->worse = d->restarts = d->workload = NULL;
+	leave_out_own(r, &d->assumes);
+	leave_out_own(r, &d->run);
+	leave_out_own(r, &d->fix);
+	shorten_position(&d->pos, 0);
+	return d->text || d->assumes;
+}
+
+static void rename_doubts(struct renaming *r)
+{
+	struct model *m = r->to;
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < m->ndoubts; i++)
+		if (rename_doubt(r, &m->doubts[i], kept + 1))
+			m->doubts[kept++] = m->doubts[i];
+	m->ndoubts = kept;
+}
+
+static bool is_builtin_setting(struct renaming *r, const char *set_by)
+{
+	return are_builtin_parameters(r, set_by ? set_by : "");
+}
+
+/* Each requirement gets another column, because the explorer finds it by its position. */
+static void shorten_positions(struct renaming *r, struct service *sv)
+{
+	shorten_position(&sv->pos, 0);
+	shorten_position(&sv->quorum_pos, 0);
+	shorten_position(&sv->anywhere, 0);
+	for (uint32_t i = 0; i < sv->nneeds; i++)
+		shorten_position(&sv->needs[i].pos, 0);
+	for (uint32_t i = 0; i < sv->noptional_needs; i++)
+		shorten_position(&sv->optional_needs[i].pos, 0);
+	for (uint32_t i = 0; i < sv->nspread; i++)
+		shorten_position(&sv->spread[i].pos, ++r->ncols);
+	for (uint32_t i = 0; i < sv->nsurvive; i++)
+		shorten_position(&sv->survive[i].pos, ++r->ncols);
+	shorten_position(&sv->rpo.pos, ++r->ncols);
+	shorten_position(&sv->rto.pos, ++r->ncols);
+}
+
+/* The shards of an implied service have the names of the domains that they consist of. */
+static str_id name_of_replica(const struct renaming *r, uint32_t shard)
+{
+	const struct domain *domains = r->from->domains;
+	domain_id d = r->from->replicas[r->from->first_replica[shard]];
+
+	if (domains[d].name != r->from->shards[shard].name)
+		d = domains[d].parent;
+	return r->to->domains[d].name;
+}
+
+static void rename_shards(struct renaming *r, uint32_t service)
+{
+	const struct service *sv = &r->to->services[service];
+	const struct strings *strings = r->from->strings;
+	const char *old = str_text(strings, r->from->services[service].name),
+	           *name = str_text(r->to->strings, sv->name);
+
+	for (uint32_t i = 0; i < sv->nshards; i++) {
+		uint32_t g = sv->first_shard + i;
+		struct shard *shard = &r->to->shards[g];
+
+		if (sv->nshards == 1 && !strcmp(str_text(strings, r->from->shards[g].name), old))
+			shard->name = sv->name;
+		else if (sv->implied)
+			shard->name = name_of_replica(r, g);
+		else
+			shard->name = numbered(r->to, name, i);
+		shard->col = 0;
+	}
+}
+
+/* ---- domains and scenarios ---- */
+
+static void rename_domains(struct model *m)
+{
+	uint32_t count[MAX_LEVELS + 1] = {0};
+
+	for (domain_id d = 1; d < m->ndomains; d++) {
+		struct domain *domain = &m->domains[d];
+
+		if (!is_unknown_domain(m, d)) /* "unknown" has a meaning */
+			domain->name = numbered(m, place_level_name(m, d), ++count[domain->level]);
+		shorten_position(&domain->pos, 0);
+	}
+	for (uint32_t i = 0; i < m->nshared; i++) {
+		m->shared[i].name = numbered(m, "shared", i + 1);
+		m->shared[i].kind = 0;
+		shorten_position(&m->shared[i].pos, 0);
+	}
+}
+
+/* ---- the copy ---- */
+
+struct model *copy_with_neutral_names(const struct model *m)
+{
+	CLEANUP(sb_release) struct strbuf bytes = {0};
+	struct renaming r = {.from = m};
+
+	pack_model(&(struct packer){.out = &bytes}, m);
+	const unsigned char *at = (const unsigned char *)sb_text(&bytes);
+	r.to = pack_model(&(struct packer){.at = at, .end = at + bytes.len}, NULL);
+	rename_domains(r.to);
+	rename_doubts(&r);
+	for (uint32_t i = 0; i < r.to->nservices; i++) {
+		struct service *sv = &r.to->services[i];
+
+		sv->name = numbered(r.to, "service", i + 1);
+		sv->assumed = "";
+		sv->root_parameter = NULL;
+		leave_out_own(&r, &sv->repair.full);
+		rename_semantics(&r, &sv->sem);
+		leave_out_own_procedures(&r, sv);
+		leave_out_own_word(&r, &sv->shard_name);
+		for (uint32_t k = 0; k < sv->nby_roles; k++)
+			rename_semantics(&r, &sv->by_roles[k].sem);
+		for (int f = 0; f < QUORUM_FIELDS; f++)
+			if (!is_builtin_setting(&r, sv->set_by[f])) {
+				/* without the setting of a system, advice says "write" */
+				sv->set_by[f] = NULL;
+			}
+		shorten_positions(&r, sv);
+		rename_shards(&r, i);
+	}
+	for (uint32_t i = 0; i < r.to->nscenarios; i++) {
+		struct scenario *s = &r.to->scenarios[i];
+
+		if (strcmp(s->name, AS_FOUND) != 0)
+			s->name = arena_printf(&r.to->arena, "scenario-%u", i + 1);
+		s->says = NULL;
+		shorten_position(&s->pos, 0);
+	}
+	r.to->title = r.to->about = "";
+	r.to->nlesson = r.to->nrules = r.to->nformer_names = 0;
+	if (strlen(r.to->currency) > strlen("EUR"))
+		r.to->currency = "";
+	for (uint32_t i = 0; i < r.to->nfiles; i++)
+		r.to->files[i] = i ? arena_printf(&r.to->arena, "placement-%u.yaml", i + 1) :
+		                     "placement.yaml";
+	model_free_names(r.to);
+	model_index_names(r.to);
+	table_release(&r.known);
+	return r.to;
+}
+
+/* ---- what a page has of the file's own systems ---- */
+
+struct own_texts find_own_texts(const struct model *m)
+{
+	struct renaming r = {.from = m};
+	struct own_texts own = {.names = false};
+
+	ARRAY_EACH(sv, m->services, m->nservices) {
+		const char *const commands[] = {sv->sem.handover_command, sv->sem.start_command,
+		                                sv->sem.move_command, sv->sem.return_command};
+
+		own.names |= !builtin_system(sv->sem.system);
+		for (size_t k = 0; k < COUNT_OF(commands); k++)
+			own.commands |= commands[k] && !is_builtin_text(&r, commands[k]);
+		ARRAY_EACH(text, procedures_of(sv)->of, PROCEDURES)
+			own.commands |= *text && !are_builtin_lines(&r, *text);
+		for (int f = 0; f < QUORUM_FIELDS; f++)
+			own.parameters |= !is_builtin_setting(&r, sv->set_by[f]);
+		own.texts |= sv->repair.full && !is_builtin_text(&r, sv->repair.full);
+	}
+	ARRAY_EACH(d, m->doubts, m->ndoubts)
+		own.texts |= d->assumes && !m->services[d->service].without_system &&
+		             !is_builtin_text(&r, d->assumes);
+	table_release(&r.known);
+	return own;
+}

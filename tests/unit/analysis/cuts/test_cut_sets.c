@@ -1,0 +1,562 @@
+/* Tests minimal cut sets with known results, and by killing every set of domains. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "analysis/survive/survive.h"
+#include "lib/analysed.h"
+#include "model/level_names.h"
+#include "model/names.h"
+
+static struct level_set every_level(const struct model *m)
+{
+	struct level_set levels = {{true}};
+
+	memset(levels.has, true, m->nlevels + 1);
+	return levels;
+}
+
+/* Parses "az,node". "" selects all levels. */
+static struct level_set levels_named(const struct model *m, const char *names)
+{
+	struct level_set levels = {{false}};
+
+	if (!*names)
+		return every_level(m);
+	for (const char *at = names; at; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL)
+		levels.has[strncmp(at, "shared", 6) ? level_named(m, at, strcspn(at, ",")) : 0] = true;
+	return levels;
+}
+
+static void sb_add_cuts(struct strbuf *sb, const struct model *m, const struct cut_sets *cuts)
+{
+	for (size_t i = 0; i < cuts->ncounts; i++) {
+		sb_addf(sb, "%u", (unsigned)cuts->counts[i].cuts);
+		for (uint32_t j = 0; j < cuts->counts[i].size; j++) {
+			uint8_t level = cuts->counts[i].levels[j];
+
+			sb_addf(sb, " %s", level == LEVEL_SHARED ? "shared" : m->levels[level - 1]);
+		}
+		sb_addc(sb, '\n');
+	}
+}
+
+static void sb_add_listed(struct strbuf *sb, const struct model *m, const struct cut_sets *cuts)
+{
+	for (size_t i = 0; i < cuts->nsets; i++) {
+		for (uint32_t j = 0; j < cuts->sets[i].size; j++) {
+			sb_add(sb, j ? " " : "");
+			sb_add_short(sb, m, cuts->sets[i].domains[j]);
+		}
+		sb_addc(sb, '\n');
+	}
+}
+
+/* Checks the last shard of the model. */
+static void assert_cuts(const char *yaml, enum target target, const char *levels, uint32_t max, bool listed,
+                        const char *expected)
+{
+	struct analysed f;
+	struct level_set set;
+	struct cut_finder *finder;
+	struct cut_sets cuts;
+	struct strbuf found = {0};
+
+	analysed_healthy(&f, yaml);
+	set = levels_named(f.model, levels);
+	finder = cut_finder_new(f.analysis, target, &set, max);
+	cut_finder_shard(finder, f.model->nshards - 1, &cuts);
+	assert_int_equal(cuts.complete, max);
+	(listed ? sb_add_listed : sb_add_cuts)(&found, f.model, &cuts);
+	assert_string_equal(sb_text(&found), expected);
+	sb_release(&found);
+	cut_finder_free(finder);
+	analysed_end(&f);
+}
+
+/* ---- known results ---- */
+
+#define SIX_COPIES "faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}\n" \
+	"services: {volume: {write: 4, read: 3, leader: none, replicas: [a1, a2, b1, b2, c1, c2]}}\n"
+
+static void six_copies_in_three_zones__have_the_known_cut_sets(void **state)
+{
+	(void)state;
+	assert_cuts(SIX_COPIES, TARGET_WRITES, "az,node", 3, false, "3 az az\n12 az node\n20 node node node\n");
+	assert_cuts(SIX_COPIES, TARGET_WRITES, "az", 3, false, "3 az az\n");
+	assert_cuts(SIX_COPIES, TARGET_WRITES, "node", 6, false, "20 node node node\n");
+	assert_cuts(SIX_COPIES, TARGET_READS, "az,node", 3, false, "3 az az\n18 az node node\n");
+	assert_cuts(SIX_COPIES, TARGET_READS, "az,node", 4, false, "3 az az\n18 az node node\n15 node node node node\n");
+}
+
+#define HEAD "faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}\n"
+
+/*
+ * After the deadline, cached results aren't returned either. Copying them for a million shards
+ * would take too long.
+ */
+static void where_time_is_up__no_more_shards_are_answered(void **state)
+{
+	struct work_limit work_limit = {.deadline = 0};
+	struct analysed f;
+	struct level_set levels;
+	struct cut_finder *finder;
+	struct cut_sets cuts;
+
+	(void)state;
+	analysed_healthy(&f, HEAD "services: {s: {groups: {g: [a1, b1], h: [a1, c1]}}}\n");
+	levels = every_level(f.model);
+	finder = cut_finder_new(f.analysis, TARGET_WRITES, &levels, 2);
+	analysis_set_work_limit(f.analysis, &work_limit);
+	cut_finder_shard(finder, 0, &cuts);
+	assert_int_equal(cuts.complete, 2);
+	work_limit.deadline = monotonic_now() - 1;
+	assert_true(work_read_clock(&work_limit));
+	cut_finder_shard(finder, 0, &cuts);
+	assert_int_equal(cuts.complete, 0);
+	assert_int_equal(cuts.nsets, 0);
+	cut_finder_free(finder);
+	analysed_end(&f);
+}
+
+static void single_points_of_failure__are_sets_of_one(void **state)
+{
+	(void)state;
+	assert_cuts(HEAD "shared: {feed: {members: [a1, b1]}, spare: {members: [c2]}}\n"
+	            "services: {s: {replicas: [a1, b1, c1]}}\n", TARGET_WRITES, "", 1, true, "feed\n");
+	assert_cuts(HEAD "services: {s: {replicas: [a1, a2, c1]}}\n", TARGET_WRITES, "", 1, true, "a\n");
+	assert_cuts(HEAD "services: {s: {write: all, replicas: [a1, b1]}}\n", TARGET_WRITES, "", 1, true, "a\nb\na1\nb1\n");
+}
+
+static void domains_inside_one_another__are_in_no_set_together(void **state)
+{
+	(void)state;
+	assert_cuts(HEAD "shared: {feed: {members: [a]}}\nservices: {s: {replicas: [a1, b1, c1]}}\n", TARGET_WRITES, "",
+	            2, true, "a b\na c\nb c\na b1\na c1\nb a1\nb c1\nc a1\nc b1\nb feed\nc feed\n"
+	            "a1 b1\na1 c1\nb1 c1\nb1 feed\nc1 feed\n");
+}
+
+static void shards_broken_already__have_none(void **state)
+{
+	(void)state;
+	assert_cuts(HEAD "services: {s: {write: 3, replicas: [a1, b1]}}\n", TARGET_WRITES, "", 3, true, "");
+}
+
+static void needed_services__give_their_cut_sets_too(void **state)
+{
+	(void)state;
+	assert_cuts(HEAD "services: {pd: {replicas: [c2]}, kv: {needs: [pd], replicas: [a1, b1, c1]}}\n", TARGET_WRITES,
+	            "node", 2, true, "c2\na1 b1\na1 c1\nb1 c1\n");
+	assert_cuts(HEAD "services: {pd: {replicas: [a2, b2, c2]}, kv: {needs: {pd: freeze}, replicas: [a1, b1, c1]}}\n",
+	            TARGET_WRITES, "node", 3, true, "a1 b1\na1 c1\nb1 c1\na1 a2 b2\na1 a2 c2\na1 b2 c2\n");
+}
+
+static void shards_of_one_class__have_their_own_domains(void **state)
+{
+	(void)state;
+	assert_cuts(HEAD "shared: {z: {members: [a1, b1]}, y: {members: [b2, c2]}}\n"
+	            "services: {s: {groups: {g: [a1, b1, c1], h: [b2, c2, a2]}}}\n", TARGET_WRITES, "", 1, true, "y\n");
+}
+
+static void what_takes_too_long__is_cut_off_by_size(void **state)
+{
+	struct analysed f;
+	struct level_set levels;
+	struct cut_finder *finder;
+	struct cut_sets cuts;
+
+	(void)state;
+	analysed_healthy(&f, "faultline: 1\nlevels: [node]\ntopology: [n(1..300)]\n"
+	      "services: {s: {write: all, read: 293, replicas: [n(1..300)]}}\n");
+	levels = every_level(f.model);
+	finder = cut_finder_new(f.analysis, TARGET_READS, &levels, 8);
+	cut_finder_shard(finder, 0, &cuts);
+	assert_int_equal(cuts.complete, 7);
+	assert_int_equal(cuts.nsets, 0);
+	cut_finder_free(finder);
+	finder = cut_finder_new(f.analysis, TARGET_WRITES, &levels, 8);
+	cut_finder_shard(finder, 0, &cuts);
+	assert_int_equal(cuts.complete, 8);
+	assert_int_equal(cuts.nsets, 300);
+	cut_finder_free(finder);
+	analysed_end(&f);
+}
+
+/* ---- comparison with every set ---- */
+
+#define MAX_BRUTE 3
+
+struct brute {
+	const struct analysed *f;
+	struct level_set levels;
+	uint32_t shard, max;
+	enum target target;
+};
+
+static bool breaks(const struct brute *b, const place_id *set, uint32_t size)
+{
+	struct state *s = analysed_after_failures(b->f, set, size);
+	bool holds = target_holds(b->target, state_outcome(s, b->shard));
+
+	state_free(s);
+	return !holds;
+}
+
+/* Tries every proper subset. */
+static bool is_minimal(const struct brute *b, const place_id *set, uint32_t size)
+{
+	if (!breaks(b, set, size))
+		return false;
+	for (uint32_t bits = 0; bits + 1 < 1u << size; bits++) {
+		place_id part[MAX_BRUTE] = {0};
+		uint32_t n = 0;
+
+		for (uint32_t i = 0; i < size; i++)
+			if (bits >> i & 1)
+				part[n++] = set[i];
+		if (breaks(b, part, n))
+			return false;
+	}
+	return true;
+}
+
+static bool is_listed(const struct cut_sets *cuts, const place_id *set, uint32_t size)
+{
+	for (size_t i = 0; i < cuts->nsets; i++) {
+		uint32_t shared = 0;
+
+		for (uint32_t j = 0; j < cuts->sets[i].size; j++)
+			for (uint32_t k = 0; k < size; k++)
+				shared += cuts->sets[i].domains[j] == set[k];
+		if (cuts->sets[i].size == size && shared == size)
+			return true;
+	}
+	return false;
+}
+
+/* Expects that exactly the minimal sets of up to `max` places are listed. Returns their number. */
+static size_t compare_all(const struct brute *b, const struct cut_sets *cuts, place_id *set, uint32_t size,
+                          place_id from)
+{
+	const struct model *m = b->f->model;
+	size_t minimal = 0;
+
+	if (size) {
+		bool expected = is_minimal(b, set, size);
+
+		if (expected != is_listed(cuts, set, size)) {
+			print_error("%s of %u:", expected ? "a minimal set is missing," : "a set is not minimal,", b->shard);
+			for (uint32_t i = 0; i < size; i++)
+				print_error(" %s", place_name(m, set[i]));
+			print_error("\n");
+			return SIZE_MAX;
+		}
+		minimal += expected;
+	}
+	for (place_id p = from; size < b->max && p < m->ndomains + m->nshared; p++) {
+		size_t more;
+
+		if (!b->levels.has[p < m->ndomains ? m->domains[p].level : 0] || !analysed_can_fail(b->f, p))
+			continue;
+		set[size] = p;
+		more = compare_all(b, cuts, set, size + 1, p + 1);
+		if (more == SIZE_MAX)
+			return more;
+		minimal += more;
+	}
+	return minimal;
+}
+
+static void compare_shard(struct brute *b, struct cut_finder *finder, uint64_t seed)
+{
+	struct cut_sets cuts;
+	place_id set[MAX_BRUTE];
+	bool broken_at_start = !analysed_holds(b->f, b->shard, b->target);
+
+	cut_finder_shard(finder, b->shard, &cuts);
+	if (cuts.broken_at_start != broken_at_start)
+		analysed_fail(b->f, seed, "what is broken already");
+	if (broken_at_start ? cuts.nsets != 0 : compare_all(b, &cuts, set, 0, 1) != cuts.nsets)
+		analysed_fail(b->f, seed, "the cut sets are not those of brute force");
+}
+
+static void cut_random_models(uint64_t seed, bool after)
+{
+	seed = first_seed(seed);
+	print_message("seed %llu\n", (unsigned long long)seed);
+	for (uint32_t i = 0, models = random_cases(1500); i < models; i++) {
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+		struct brute b = {.f = &f, .target = (enum target)rng_below(&r, TARGETS)};
+		struct cut_finder *finder;
+
+		analysed_random(&f, &r, after);
+		b.max = 1 + rng_below(&r, f.model->ndomains > 12 ? 2 : MAX_BRUTE);
+		for (uint32_t level = 0; level <= f.model->nlevels; level++)
+			b.levels.has[level] = rng_percent(&r, 70);
+		finder = cut_finder_new(f.analysis, b.target, &b.levels, b.max);
+		for (b.shard = 0; b.shard < f.model->nshards; b.shard++)
+			compare_shard(&b, finder, seed + i);
+		cut_finder_free(finder);
+		analysed_end(&f);
+	}
+}
+
+static void random_models__have_the_cut_sets_of_brute_force(void **state)
+{
+	(void)state;
+	cut_random_models(31000, false);
+}
+
+static void damaged_models__have_the_cut_sets_of_brute_force(void **state)
+{
+	(void)state;
+	cut_random_models(83000, true);
+}
+
+/* ---- dependencies within a domain, whose search skips failures that are alike ---- */
+
+/* Most machines run every service, so that many of them are alike, but not all. */
+static void add_local_services(struct strbuf *yaml, struct rng *r)
+{
+	static const char *const systems[] = {
+		"stateless", "raft",    "primary-standby", "galera",
+		"kafka",     "mongodb", "patroni",         "cassandra, replication_factor: 3"};
+	static const char *const modes[] = {"pass", "down"};
+	bool is_used[9] = {true, true, true, true, true, true, true, true, true};
+
+	sb_add(yaml, "faultline: 1\nlevels: [rack, node]\n"
+	             "topology: {a: [n0, n1, n2], b: [n3, n4, n5], c: [n6, n7, n8]}\n");
+	if (rng_percent(r, 30))
+		sb_add(yaml, "shared: {feed: {members: [n1, n2, n4]}}\n");
+	sb_add(yaml, "services:\n");
+	for (uint32_t s = 0; s < 3; s++) {
+		sb_addf(yaml, "  s%u: {system: %s, replicas: [n3, n0, n6", s,
+		        systems[rng_below(r, COUNT_OF(systems))]);
+		for (uint32_t node = 0; node < 9; node++) {
+			is_used[node] &= node % 3 && rng_percent(r, 80);
+			if (is_used[node])
+				sb_addf(yaml, ", n%u", node);
+		}
+		const char *mode = modes[rng_below(r, COUNT_OF(modes))];
+
+		if (s)
+			sb_addf(yaml, "], needs: {s%u: {mode: %s, in: %s}}}\n", s - 1, mode,
+			        rng_percent(r, 60) ? "node" : "rack");
+		else
+			sb_add(yaml, "]}\n");
+	}
+}
+
+static void local_dependencies__have_the_cut_sets_of_brute_force(void **state)
+{
+	static const char *const starts[] = {"kill n4", "drain n0", "kill n3 then heal n3", "cut a b"};
+	const uint64_t seed = first_seed(61000);
+
+	(void)state;
+	for (uint32_t i = 0, models = random_cases(150); i < models; i++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+		struct brute b = {.f = &f, .max = MAX_BRUTE, .target = (enum target)rng_below(&r, TARGETS)};
+
+		add_local_services(&yaml, &r);
+		if (rng_percent(&r, 40))
+			analysed_after(&f, sb_text(&yaml), starts[rng_below(&r, COUNT_OF(starts))]);
+		else
+			analysed_healthy(&f, sb_text(&yaml));
+		b.levels = every_level(f.model);
+		struct cut_finder *finder = cut_finder_new(f.analysis, b.target, &b.levels, b.max);
+
+		for (b.shard = 1; b.shard < 3; b.shard++)
+			compare_shard(&b, finder, seed + i);
+		cut_finder_free(finder);
+		analysed_end(&f);
+	}
+}
+
+static void machines_that_are_alike__are_simulated_once(void **state)
+{
+	const uint64_t before = replicas_evaluated, sets_of_three = 48 * 47 * 46 / 6;
+
+	(void)state;
+	assert_cuts(
+		"faultline: 1\nlevels: [rack, node]\ntopology: {a: ['n(1..16)'], b: ['n(17..32)'], c: ['n(33..48)']}\n"
+		"services:\n  proxy: {system: stateless, replicas: ['n(1..48)']}\n"
+		"  app: {system: stateless, replicas: ['n(1..48)'], needs: {proxy: {mode: pass, in: node}}}\n",
+		TARGET_WRITES, "", 3, true, "a b c\n");
+	assert_in_range(replicas_evaluated - before, 1, sets_of_three * 48 / 10);
+}
+
+/* ---- properties ---- */
+
+/* Returns whether further failures can make a shard available again, or recover data. */
+static bool may_recover(const struct model *m, const struct service *sv)
+{
+	for (uint32_t i = 0; i < m->nshared; i++)
+		if (m->shared[i].apart)
+			return true;
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
+		for (uint32_t i = 0; i < shard_size(m, g); i++)
+			if (shard_roles(m, g)[i] == ROLE_STANDBY)
+				return true;
+	return sv->sem.has_fallback || sv->sem.fencing == FENCING_NONE; /* it can have a split brain */
+}
+
+/*
+ * Returns the size of the smallest cut set of one level in any shard, or 0 if a shard is already
+ * broken.
+ */
+static uint32_t smallest_cut(const struct analysed *f, const struct service *sv, enum target target, unsigned level)
+{
+	struct level_set levels = {{false}};
+	struct cut_finder *finder;
+	uint32_t smallest = UINT32_MAX;
+
+	levels.has[level] = true;
+	finder = cut_finder_new(f->analysis, target, &levels, PLAN_REPLICAS);
+	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+		struct cut_sets cuts;
+
+		cut_finder_shard(finder, g, &cuts);
+		assert_int_equal(cuts.complete, PLAN_REPLICAS);
+		if (cuts.broken_at_start)
+			smallest = 0;
+		else if (cuts.nsets && cuts.sets[0].size < smallest)
+			smallest = cuts.sets[0].size;
+	}
+	cut_finder_free(finder);
+	return smallest;
+}
+
+static void assert_tolerance_is_one_less(const struct analysed *f, uint32_t service, uint64_t seed)
+{
+	struct tolerance t;
+
+	analysis_tolerance(f->analysis, service, &t);
+	for (enum target target = 0; target < TARGETS; target++)
+		for (unsigned level = 1; level <= f->model->nlevels; level++) {
+			uint32_t smallest = smallest_cut(f, &f->model->services[service], target, level);
+			int32_t expected = smallest == UINT32_MAX ? TOLERANCE_UNBREAKABLE : (int32_t)smallest - 1;
+
+			if (t.at[target][level] == expected ||
+			    /* larger than the search limit */
+			    (expected == TOLERANCE_UNBREAKABLE && t.at[target][level] >= PLAN_REPLICAS))
+				continue;
+			fprintf(stderr, "service %u, %s, level %u: tolerance %d, smallest cut %u\n", service,
+			        target_names[target], level, t.at[target][level], smallest);
+			analysed_fail(f, seed, "the tolerance is not one less than the smallest cut");
+		}
+}
+
+/* Expects that each cut set still breaks the shard with any additional domain. */
+static void assert_supersets_break(const struct analysed *f, uint32_t shard, uint64_t seed)
+{
+	struct brute b = {.f = f, .levels = every_level(f->model), .shard = shard, .target = TARGET_DATA};
+	struct cut_finder *finder = cut_finder_new(f->analysis, b.target, &b.levels, 2);
+	struct cut_sets cuts;
+
+	cut_finder_shard(finder, shard, &cuts);
+	for (size_t i = 0; i < cuts.nsets; i++)
+		for (place_id p = 1; p < f->model->ndomains + f->model->nshared; p++) {
+			place_id set[3];
+
+			memcpy(set, cuts.sets[i].domains, cuts.sets[i].size * sizeof(*set));
+			set[cuts.sets[i].size] = p;
+			if (!breaks(&b, set, cuts.sets[i].size + 1u))
+				analysed_fail(f, seed, "a superset of a cut set holds");
+		}
+	cut_finder_free(finder);
+}
+
+static void follow_cut_sets(uint64_t seed, bool after)
+{
+	seed = first_seed(seed);
+	print_message("seed %llu\n", (unsigned long long)seed);
+	for (uint32_t i = 0, models = random_cases(500); i < models; i++) {
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+
+		analysed_random(&f, &r, after);
+		for (uint32_t s = 0; s < f.model->nservices; s++)
+			assert_tolerance_is_one_less(&f, s, seed + i);
+		for (uint32_t g = 0; g < f.model->nshards; g++)
+			if (!may_recover(f.model, &f.model->services[model_service_of(f.model, g)]))
+				assert_supersets_break(&f, g, seed + i);
+		analysed_end(&f);
+	}
+}
+
+static void tolerances_and_supersets__follow_from_the_cut_sets(void **state)
+{
+	(void)state;
+	follow_cut_sets(52000, false);
+}
+
+static void damaged_models__have_tolerances_that_follow_from_the_cut_sets(void **state)
+{
+	(void)state;
+	follow_cut_sets(97000, true);
+}
+
+/* The tolerance is searched for one level at a time, where more failures are alike. */
+static void local_dependencies__have_the_tolerance_of_all_sets(void **state)
+{
+	enum { NODE = 2, NODES = 9, SERVICE = 2 };
+	const uint64_t seed = first_seed(62000);
+
+	(void)state;
+	for (uint32_t i = 0, models = random_cases(100); i < models; i++) {
+		CLEANUP(sb_release) struct strbuf yaml = {0};
+		struct rng r = rng_seeded(seed + i);
+		struct analysed f;
+		const struct brute b = {
+			.f = &f, .shard = SERVICE, .target = (enum target)rng_below(&r, TARGETS)};
+		int32_t expected = TOLERANCE_UNBREAKABLE;
+		struct tolerance t;
+
+		add_local_services(&yaml, &r);
+		analysed_healthy(&f, sb_text(&yaml));
+		for (uint32_t bits = 0; bits < 1u << NODES; bits++) {
+			place_id set[NODES];
+			int32_t n = 0;
+
+			for (uint32_t node = 0; node < NODES; node++)
+				if (bits >> node & 1)
+					set[n++] = 2 + node + node / 3; /* after the root and the racks so far */
+			if (n <= expected && breaks(&b, set, (uint32_t)n))
+				expected = n - 1;
+		}
+		analysis_tolerance(f.analysis, SERVICE, &t);
+		if (t.undecided || t.at[b.target][NODE] != expected)
+			analysed_fail(&f, seed + i, "the tolerance is not that of brute force");
+		analysed_end(&f);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(six_copies_in_three_zones__have_the_known_cut_sets),
+		cmocka_unit_test(where_time_is_up__no_more_shards_are_answered),
+		cmocka_unit_test(single_points_of_failure__are_sets_of_one),
+		cmocka_unit_test(domains_inside_one_another__are_in_no_set_together),
+		cmocka_unit_test(shards_broken_already__have_none),
+		cmocka_unit_test(needed_services__give_their_cut_sets_too),
+		cmocka_unit_test(shards_of_one_class__have_their_own_domains),
+		cmocka_unit_test(what_takes_too_long__is_cut_off_by_size),
+		cmocka_unit_test(random_models__have_the_cut_sets_of_brute_force),
+		cmocka_unit_test(damaged_models__have_the_cut_sets_of_brute_force),
+		cmocka_unit_test(local_dependencies__have_the_cut_sets_of_brute_force),
+		cmocka_unit_test(local_dependencies__have_the_tolerance_of_all_sets),
+		cmocka_unit_test(machines_that_are_alike__are_simulated_once),
+		cmocka_unit_test(tolerances_and_supersets__follow_from_the_cut_sets),
+		cmocka_unit_test(damaged_models__have_tolerances_that_follow_from_the_cut_sets),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

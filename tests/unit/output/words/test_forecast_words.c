@@ -1,0 +1,130 @@
+/* Tests the labels of places and the cells of services, for real failures. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "lib/loaded.h"
+#include "model/actions.h"
+#include "output/words/forecast_words.h"
+
+#define FILE_OF(services) "faultline: 1\nlevels: [dc, node]\n" \
+	"topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1]}\nservices:\n" services
+
+static const char ring[] = FILE_OF(
+	"  ring: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM,\n"
+	"         replicas: [a1, a2, a3, b1, b2, b3]}\n");
+static const char chain[] = FILE_OF(
+	"  api: {system: stateless, replicas: [b2, c1], needs: [kv]}\n"
+	"  kv: {system: etcd, replicas: [a1, a2, b1]}\n");
+static const char topic[] = FILE_OF(
+	"  pay: {system: kafka, min_insync: 2,\n"
+	"        shards: {p0: [a1, a2, b1], p1: [a1, a2, a3], p2: [a1, b1, c1]}}\n");
+static const char primary[] = FILE_OF("  db: {system: redis-sentinel, replicas: [a1, b1, c1]}\n");
+
+/* The state after some steps, and further steps. */
+struct asked {
+	struct model *m;
+	struct engine *e;
+	struct state *s;
+	step_list next;
+	struct arena arena;
+	struct strbuf text;
+};
+
+static void asked_release(struct asked *q)
+{
+	state_free(q->s);
+	engine_free(q->e);
+	model_free(q->m);
+	free_all(q->next.at, q->text.text);
+	arena_release(&q->arena);
+}
+
+static void ask(struct asked *q, const char *file, const char *before, const char *next)
+{
+	const char *why;
+
+	*q = (struct asked){.m = load_valid(file)};
+	q->e = engine_new(q->m);
+	q->s = state_new(q->e);
+	assert_true(!*before || actions_parse_text(q->m, before, &q->arena, &q->next, &why));
+	VEC_EACH(step, &q->next)
+		state_step(q->s, step, NULL);
+	vec_clear(&q->next);
+	assert_true(actions_parse_text(q->m, next, &q->arena, &q->next, &why));
+}
+
+static void a_service__has_the_words_of_whatif_in_lower_case(void **state)
+{
+	static const struct { const char *file, *before, *next; int cells; const char *says; } all[] = {
+		{ring, "drain a1", "drain a2", 80, "some requests fail"},
+		{chain, "", "drain a", 80, "waits for kv"},
+		{chain, "drain a", "drain a3 c1", 80, "no change"},
+		{chain, "drain a", "heal a", 80, "runs again"},
+		{chain, "", "drain a then heal a", 7, "running"},
+		{topic, "", "kill a", 80, "data offline in 1 of 3 partitions, 1 more stops"},
+		{topic, "", "kill a", 40, "data offline in 1 of 3, 1 more stops"},
+		{topic, "", "kill a", 12, "data offline"},
+		{topic, "", "drain c1", 80, "no spare in 1 of 3 partitions"},
+		{primary, "", "kill a1", 80, "lost 1 s, pauses 32 s"},
+		{primary, "kill a1 then heal a1", "kill a1", 80, "degraded"},
+		{primary, "", "drain a1 then heal a1", 80, "pauses 32 s"},
+	};
+
+	(void)state;
+	ARRAY_EACH(one, all, COUNT_OF(all)) {
+		CLEANUP(asked_release) struct asked q;
+		CLEANUP(forecast_release) struct forecast f;
+
+		ask(&q, one->file, one->before, one->next);
+		forecast_init(&f, q.s, NULL);
+		forecast_steps(&f, q.next.at, q.next.len);
+		sb_add_service_change(&q.text, q.m, 0, &f.services[0], one->cells);
+		assert_string_equal(sb_text(&q.text), one->says);
+	}
+}
+
+static void a_place__has_three_labels_and_a_list(void **state)
+{
+	static const struct { const char *file, *before, *next, *says; } all[] = {
+		{ring, "drain a1", "drain a2",
+		 "would fail some requests|some would fail|some fail?|1 service fails some requests"},
+		{chain, "", "drain a", "would stop 2 services|would stop 2|would stop|2 services stop"},
+		{chain, "", "drain a1", "no outage|no outage|no outage|no outage"},
+		{topic, "", "drain a1 a2", "would stop 2 shards|would stop 2|would stop|2 shards stop"},
+		{topic, "", "kill a",
+		 "would take data offline|data offline?|offline?|1 shard has data offline, 1 stops"},
+		{primary, "", "drain a1", "would pause 32 s|would pause 32 s|would pause|1 service pauses 32 s"},
+		{primary, "", "kill a1",
+		 "would lose writes|loses writes|would lose|1 service loses writes, 1 pauses 32 s"},
+	};
+
+	(void)state;
+	ARRAY_EACH(one, all, COUNT_OF(all)) {
+		CLEANUP(asked_release) struct asked q;
+		struct step_delta delta;
+
+		ask(&q, one->file, one->before, one->next);
+		state_step(q.s, q.next.at, NULL);
+		state_last_delta(q.s, &delta);
+		for (int form = 0; form < LABEL_FORMS; form++) {
+			sb_add_failure_label(&q.text, q.m, &delta.harm, form);
+			sb_addc(&q.text, '|');
+		}
+		sb_add_hurt_shards(&q.text, q.m, &delta.harm, 80);
+		assert_string_equal(sb_text(&q.text), one->says);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_service__has_the_words_of_whatif_in_lower_case),
+		cmocka_unit_test(a_place__has_three_labels_and_a_list),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
